@@ -115,7 +115,7 @@ func execute(env *environment, args []string) (err error) {
 		kong.Name("lockstep"),
 		kong.Description("A teaching playground for distributed locks."),
 		kong.Writers(env.stdout, env.stderr),
-		kong.Vars{"version": versionLine(buildCommit, buildVersion)},
+		kong.Vars{"version": versionText()},
 		kong.Exit(func(status int) { panic(exitRequest(status)) }),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, WrapUpperBound: 100}),
 	)

@@ -2,18 +2,18 @@ package cli
 
 import (
 	"context"
-	"crypto/sha256"
 	"fmt"
-	"io"
 	"io/fs"
 	"log/slog"
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"lockstep/server/internal/classroom/roomlog"
+	"lockstep/server/internal/course/userfiles"
+	"lockstep/server/internal/phrasescript"
 	"lockstep/server/internal/redisconn"
 	"lockstep/server/internal/storage/redisstore"
 	"lockstep/server/store"
@@ -51,6 +51,7 @@ func (c *serveCommand) openSharedState(ctx context.Context, config redisconn.Con
 		receiptKey: redisstore.NewSecret(client, "receipt"),
 		settings: map[string]string{
 			"engine":             world.Version,
+			"room format":        strconv.Itoa(roomlog.Format),
 			"--room-silence":     c.RoomSilence.String(),
 			"--room-keep":        c.RoomKeep.String(),
 			"--max-rooms":        strconv.Itoa(c.MaxRooms),
@@ -66,6 +67,7 @@ func (c *serveCommand) openSharedState(ctx context.Context, config redisconn.Con
 // publish makes content known to the other servers before this one serves it.
 func (s *sharedState) publish(content *content) {
 	s.editions.Attach(content.library)
+	s.assets.SetDerived(phrasescript.Files(content.phrases))
 	settings := maps.Clone(s.settings)
 	settings["lessons"] = treeDigest(content.tree)
 	s.heartbeat.Update(context.Background(), settings)
@@ -133,25 +135,5 @@ func warnAboutDatabase(client *redisconn.Client, dir string, log *slog.Logger) r
 	}
 }
 
-// treeDigest hashes the names and contents of the lesson files. It skips hidden files,
-// such as .git, and unreadable ones, which the loaders report.
-func treeDigest(tree fs.FS) string {
-	hash := sha256.New()
-	fs.WalkDir(tree, ".", func(path string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil || path == ".":
-		case strings.HasPrefix(entry.Name(), ".") || entry.Name() == "node_modules":
-			if entry.IsDir() {
-				return fs.SkipDir
-			}
-		case !entry.IsDir():
-			if file, err := tree.Open(path); err == nil {
-				defer file.Close()
-				size, _ := io.Copy(hash, file)
-				fmt.Fprintf(hash, "%q %d\n", path, size)
-			}
-		}
-		return nil
-	})
-	return fmt.Sprintf("%x", hash.Sum(nil)[:8])
-}
+// treeDigest abbreviates the digest of the lesson files.
+func treeDigest(tree fs.FS) string { return fmt.Sprintf("%.8x", userfiles.FS{Disk: tree}.Digest()) }

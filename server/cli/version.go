@@ -2,8 +2,11 @@ package cli
 
 import (
 	"cmp"
+	"fmt"
 	"runtime/debug"
 
+	"lockstep/server/internal/classroom/roomlog"
+	"lockstep/server/internal/redisconn"
 	"lockstep/sim/world"
 )
 
@@ -14,7 +17,12 @@ var buildCommit string
 // buildVersion is set in the same way, but only for a release.
 var buildVersion string
 
-// versionLine returns the output of --version. Without a commit from the linker it
+// versionText returns the output of --version. Servers with the same second line can share a Redis.
+func versionText() string {
+	return fmt.Sprintf("%s\nRedis format: %d.%d.%s (data.rooms.engine)", versionLine(buildCommit, buildVersion), redisconn.DataFormat, roomlog.Format, world.Version)
+}
+
+// versionLine returns the first line of --version. Without a commit from the linker it
 // uses the one that the go command recorded, if any.
 func versionLine(commit, version string) string {
 	line := "lockstep, engine " + world.Version

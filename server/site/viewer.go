@@ -1,16 +1,12 @@
 package site
 
 import (
-	"crypto/sha256"
 	"encoding/base64"
-	"encoding/json"
-	"fmt"
 	"net/http"
 	"strings"
 
-	"lockstep/internal/playerphrases"
+	"lockstep/server/internal/phrasescript"
 	"lockstep/sim/trace"
-	"lockstep/web"
 	"lockstep/web/phrase"
 	"lockstep/web/wire"
 )
@@ -18,22 +14,19 @@ import (
 // viewerData is what a page needs to load the WebAssembly player in one language.
 type viewerData struct {
 	Phrases string // path of the script, from the server's root
-	script  *page  // fills the page's template#phrases; see phrase.Catalog.Lines
+	script  *page
 }
 
-// viewers holds the player's data by language, and serves its phrases. An author can change those,
-// so they are not among the built assets.
+// viewers holds the player's data by language, and serves its phrases.
 type viewers map[string]*viewerData
 
 func newViewers(phrases map[string]phrase.Catalog) viewers {
 	all := make(viewers)
 	for _, lang := range phrase.Languages {
-		lines, _ := json.Marshal(playerphrases.Select(phrases[lang]).Lines()) // cannot fail for a string
-		source := fmt.Appendf(nil, "document.getElementById(\"phrases\").content.textContent = %s;\n", lines)
-		sum := sha256.Sum256(source)
+		path, source := phrasescript.New(lang, phrases[lang])
 		all[lang] = &viewerData{
-			Phrases: fmt.Sprintf("%sphrases-%s.%x.js", strings.TrimPrefix(web.Prefix, "/"), lang, sum[:6]),
-			script:  &page{lang: lang, html: source, contentType: "text/javascript; charset=utf-8", immutable: true},
+			Phrases: strings.TrimPrefix(path, "/"),
+			script:  &page{lang: lang, html: source, contentType: phrasescript.ContentType, immutable: true},
 		}
 	}
 	return all

@@ -9,10 +9,10 @@ import (
 )
 
 const (
-	// dataFormat is the format version of everything under Prefix. A migration that older
+	// DataFormat is the format version of everything under Prefix. A migration that older
 	// servers would misread must raise the value at formatKey: they then stop using Redis
 	// within checkInterval.
-	dataFormat = 1
+	DataFormat = 1
 	formatKey  = Prefix + "format"
 
 	minMajor, minMinor = 6, 2
@@ -74,7 +74,7 @@ func tooOld(detail string) *problem {
 // demoted primary replies READONLY, which makes go-redis close the connection and
 // resolve the address again.
 func (c *Client) checkFormat(ctx context.Context) error {
-	err := c.SetNX(ctx, formatKey, dataFormat, 0).Err()
+	err := c.SetNX(ctx, formatKey, DataFormat, 0).Err()
 	if err != nil && !redis.IsOOMError(err) { // a full server still serves reads and deletes
 		return err
 	}
@@ -87,8 +87,8 @@ func (c *Client) checkFormat(ctx context.Context) error {
 	switch format, err := strconv.Atoi(text); {
 	case err != nil:
 		return errForeignKey
-	case format > dataFormat:
-		return permanent(fmt.Sprintf("the data is from a newer Lockstep (format %d; this version reads %d); upgrade this server", format, dataFormat))
+	case format > DataFormat:
+		return permanent(fmt.Sprintf("the data is from a newer Lockstep (format %d; this version reads %d); upgrade this server", format, DataFormat))
 	}
 	return nil
 }

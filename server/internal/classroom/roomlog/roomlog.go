@@ -29,9 +29,9 @@ import (
 	"lockstep/server/room"
 )
 
-// format versions snapshots, updates and the result of applying them. A server neither
+// Format versions snapshots, updates and the result of applying them. A server neither
 // reads nor owns a room that was last written in a newer format.
-const format = 5
+const Format = 5
 
 const (
 	openKey  = redisconn.Prefix + "rooms:open"
@@ -82,7 +82,7 @@ func New(client *redisconn.Client) *Log { return &Log{client} }
 func (l *Log) run(ctx context.Context, script *redis.Script, code room.Code, args ...any) *redis.Cmd {
 	key := redisconn.Prefix + "room:" + string(code)
 	keys := []string{key, key + ":lease", key + ":commands", key + ":updates", openKey, endedKey}
-	cmd := script.Run(ctx, l.client, keys, append([]any{string(code), channel, format}, args...)...)
+	cmd := script.Run(ctx, l.client, keys, append([]any{string(code), channel, Format}, args...)...)
 	if err := cmd.Err(); err != nil {
 		if word, _, _ := strings.Cut(err.Error(), " "); scriptErrors[word] != nil {
 			cmd.SetErr(scriptErrors[word])

@@ -3,6 +3,7 @@ package userfiles
 import (
 	"crypto/sha256"
 	"fmt"
+	"io"
 	"io/fs"
 )
 
@@ -13,8 +14,14 @@ func (f FS) Digest() (digest []byte) {
 		if err != nil || entry.IsDir() {
 			return nil
 		}
-		if content, err := fs.ReadFile(f, name); err == nil {
-			sum := sha256.Sum256(fmt.Appendf(nil, "%x %q %x", digest, name, sha256.Sum256(content)))
+		file, err := f.Open(name)
+		if err != nil {
+			return nil
+		}
+		defer file.Close()
+		content := sha256.New()
+		if _, err := io.Copy(content, file); err == nil { // an unused file can be of any size
+			sum := sha256.Sum256(fmt.Appendf(nil, "%x %q %x", digest, name, content.Sum(nil)))
 			digest = sum[:]
 		}
 		return nil

@@ -5,8 +5,10 @@ import (
 	"compress/gzip"
 	"context"
 	"io"
+	"maps"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	lru "github.com/hashicorp/golang-lru/v2"
@@ -38,6 +40,7 @@ type Assets struct {
 	LocalAssets
 	client  *redisconn.Client
 	local   map[string]web.File
+	derived atomic.Pointer[map[string]web.File]
 	cache   *lru.Cache[string, web.File]
 	fetches singleflight.Group
 }
@@ -48,9 +51,18 @@ func NewAssets(client *redisconn.Client, local LocalAssets) *Assets {
 	return &Assets{LocalAssets: local, client: client, local: local.Files(), cache: cache}
 }
 
+// SetDerived replaces the files that this server builds from its lessons and serves by itself.
+// The next Sync shares them.
+func (a *Assets) SetDerived(files map[string]web.File) { a.derived.Store(&files) }
+
 // Sync stores this version's assets, or renews their TTL.
 func (a *Assets) Sync(ctx context.Context) error {
-	for path, file := range a.local {
+	files := make(map[string]web.File)
+	maps.Copy(files, a.local)
+	if derived := a.derived.Load(); derived != nil {
+		maps.Copy(files, *derived)
+	}
+	for path, file := range files {
 		key := assetPrefix + path
 		exists, err := a.client.Expire(ctx, key, assetTTL).Result()
 		if err == nil && !exists {
