@@ -7,13 +7,13 @@
 //
 // A page gets the URLs from [Assets.Path], and starts the viewer with
 //
-//	<link rel="preload" as="fetch" type="application/wasm" crossorigin href="{{.Path "lockstep.wasm"}}">
+//	<link rel="preload" as="fetch" type="application/wasm" href="{{.Path "lockstep.wasm"}}">
 //	<script defer src="{{.Path "bridge.js"}}"></script>
 //	<script defer src="{{.Path "wasm_exec.js"}}"></script>
 //	<script defer src="{{.Path "boot.js"}}"></script>
 //
-// in that order. boot.js finds the WebAssembly by the preload link, and derives the server's
-// root from its URL. Scripts that use the viewer, such as stage.js and question.js, go
+// in that order. boot.js takes the WebAssembly's URL from its data-viewer attribute, and derives
+// the server's root from it. Scripts that use the viewer, such as stage.js and question.js, go
 // between bridge.js and boot.js.
 package web
 

@@ -77,7 +77,7 @@ func TestPageMetadata(t *testing.T) {
 			if ok != tt.viewer {
 				t.Errorf("the viewer is preloaded: %v, want %v", ok, tt.viewer)
 			}
-			if ok && (preload.attr["as"] != "fetch" || preload.attr["href"] != strings.Repeat("../", strings.Count(tt.path, "/")-1)+"static/lockstep.wasm.0123" || preload.attr["crossorigin"] == "") {
+			if ok && (preload.attr["as"] != "fetch" || preload.attr["href"] != strings.Repeat("../", strings.Count(tt.path, "/")-1)+"static/lockstep.wasm.0123" || preload.attr["crossorigin"] != "") {
 				t.Errorf("preload is %v", preload.attr)
 			}
 			for _, name := range []string{"header", "nav", "main", "h1"} {

@@ -42,8 +42,9 @@
       say("status.no-wasm", "Playback needs WebAssembly, which this browser lacks or has turned off.");
       return;
     }
-    const response = await fetch(url);
-    if (!response.ok) {
+    // These options match a preload without "crossorigin", the only kind that WebKit reuses.
+    const response = await fetch(url, { mode: "no-cors", credentials: "include" });
+    if (!response.ok || !phrases.has("figure.loading")) {
       say("status.missing", "This page’s player is out of date. Reload the page.");
       return;
     }

@@ -134,7 +134,8 @@
   const fetchStills = async (figure) => {
     const active = () => (figure.dataset.mode ?? "loading") === "loading";
     if (!active()) return;
-    const response = await fetch(`../stills/${encodeURIComponent(lesson ?? "")}/${figure.id}`);
+    // The options match the page's preload; see ../boot/40-start.js.
+    const response = await fetch(`../stills/${encodeURIComponent(lesson ?? "")}/${figure.id}`, { mode: "no-cors", credentials: "include" });
     const waypoints = response.ok && await response.json();
     if (waypoints && active()) step(figure, waypoints, active);
   };
