@@ -177,6 +177,8 @@ func (r *run) note(f finding) string {
 	switch {
 	case r.harms != nil && (f.kind == stopped || r.endsOutage(f)):
 		return r.say("earlier-damage")
+	case f.kind < noRival && r.start.Engine == "": // a live session shows its answer beside the latest readings
+		return r.margin(r.states.At(r.end))
 	case f.kind < noRival:
 		return r.margin(r.states.At(f.at))
 	}

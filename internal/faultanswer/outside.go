@@ -32,9 +32,12 @@ func outsideChanges(events []*trace.Event) (changes []outsideChange) {
 			return later.Who == e.Who && observation.KindOf(later) == observation.LinkUp
 		}
 		halts := func(earlier *trace.Event) bool { return earlier.Kind == trace.Fault && earlier.Who == e.Detail }
+		elects := func(x *trace.Event) bool {
+			return observation.KindOf(x) == observation.Superseded && x.Detail == e.Detail
+		}
 		switch {
 		case kind.ChangesKey(), kind == observation.Detached && e.Detail != "":
-		case kind == observation.Follows && other != s.Primary:
+		case kind == observation.Follows && other != s.Primary && !slices.ContainsFunc(events, elects):
 		case kind == observation.LinkDown && other == s.Primary && !slices.ContainsFunc(events[:i], halts) && !slices.ContainsFunc(events[i:], recovers):
 		default:
 			continue

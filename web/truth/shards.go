@@ -1,6 +1,9 @@
 package truth
 
-import "lockstep/sim/trace"
+import (
+	"lockstep/internal/analysis/observation"
+	"lockstep/sim/trace"
+)
 
 // PrimaryFor is [Primary] for the shard that stores a key.
 func PrimaryFor(s *trace.State, key string) int { return PrimaryOfShard(s, s.Shards().OfKey(key)) }
@@ -18,9 +21,10 @@ func PrimaryOfShard(s *trace.State, shard int) int {
 
 // Replaced reports whether n acts as a primary although another node has taken over.
 func Replaced(s *trace.State, n *trace.NodeState) bool {
+	live := len(s.History) > 0 && s.History[0].Engine == ""
 	for i := range s.Nodes {
 		if s.Nodes[i].ID == n.ID && n.Role == trace.RolePrimary {
-			return PrimaryOfShard(s, s.Shards().OfNode(i)) != i
+			return PrimaryOfShard(s, s.Shards().OfNode(i)) != i || live && observation.Current(s, n.ID, observation.Superseded) != nil
 		}
 	}
 	return false

@@ -24,6 +24,12 @@ const (
 	LinkDown Kind = prefix + "link-down" // the replica's primary
 	LinkUp   Kind = prefix + "link-up"   // the same
 
+	Loaded   Kind = prefix + "loaded"   // a node has restarted with the lock's key
+	Resynced Kind = prefix + "resynced" // the primary whose empty data set has replaced the replica's key
+
+	Superseded Kind = prefix + "superseded" // the address of a server outside the demo, which the sentinels name instead
+	Reinstated Kind = prefix + "reinstated"
+
 	Tilt     Kind = prefix + "tilt"
 	TiltOver Kind = prefix + "tilt-over"
 	Aborted  Kind = prefix + "aborted" // Sentinel's reason, such as no-good-slave
@@ -72,12 +78,14 @@ func (k Kind) end() Kind {
 		return Detached
 	case LinkDown:
 		return LinkUp
+	case Superseded:
+		return Reinstated
 	}
 	return TiltOver
 }
 
-// Current returns a server's observation of the kind Unreadable, Follows, LinkDown or Tilt if that
-// still applies, or else nil. None outlasts the server's process.
+// Current returns a server's observation of the kind Unreadable, Follows, LinkDown, Superseded or
+// Tilt if that still applies, or else nil. None outlasts the server's process.
 func Current(s *trace.State, server trace.NodeID, k Kind) *trace.Event {
 	e := s.Latest(func(e *trace.Event) bool {
 		return e.Who == string(server) && (e.What == string(k) || e.What == string(k.end()) || e.What == trace.WhatCrash)

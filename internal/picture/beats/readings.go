@@ -19,6 +19,10 @@ func (s *story) observe(e *trace.Event) {
 		if primary := s.st.Node(trace.NodeID(e.Detail)); primary != nil && primary.Down {
 			return // the crash has been told
 		}
+	case observation.LinkUp:
+		if last := s.st.Latest(func(x *trace.Event) bool { return x.Who == e.Who }); last != nil && observation.KindOf(last) == observation.Resynced {
+			return // the loss of the key matters more, and stays on display
+		}
 	}
 	detail := []rune(e.Detail)
 	if len(detail) > maxDetailRunes {

@@ -74,7 +74,7 @@ func (f *Frame) gate(r *trace.ResourceState) {
 		f.icon("ink", labels.IconShield, b.x+9, bar.y-13, 1)
 		text := labels.GuardState(r)
 		if r.Guard == "fencing" {
-			text = labels.Say("scene.pod.no-token-yet")
+			text = labels.FirstTokens(f.st, r)
 		}
 		if b.w > narrowGate {
 			f.say("muted", b.x+21, bar.y-13, b.w/2-24, text)

@@ -125,6 +125,7 @@ func (f *Follower) onlyReadings(events []trace.Event) bool {
 // extendBatch adds the pending events to the batch that is playing. Changes to the servers thus
 // appear at once, and only their captions take turns.
 func (f *Follower) extendBatch() {
+	f.Player.SetReducedMotion(false) // or the position would be that of the last picture, before its captions
 	position := f.Player.Position()
 	f.batch, f.pending = slices.Concat(f.batch, f.pending), nil
 	f.loadBatch().Home()

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/internal/analysis/observation"
+	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/pacing"
 	"lockstep/internal/testing/coursetest"
 	"lockstep/sim/trace"
@@ -113,6 +114,45 @@ func TestReadingsAreDrawnAndCaptioned(t *testing.T) {
 		p.wait(7 * wall.Second)
 		if svg := p.picture(); !strings.Contains(p.Caption, step.caption) || !strings.Contains(svg, step.shown) || strings.Contains(svg, step.omitted) {
 			t.Errorf("want the caption %q, and %q without %q; got %q and\n%s", step.caption, step.shown, step.omitted, p.Caption, svg)
+		}
+	}
+}
+
+// A primary restarts at once, and its replica copies the empty data set.
+func TestQuickRestartIsCaptionedOnce(t *testing.T) {
+	for _, reducedMotion := range []bool{false, true} {
+		for gap := 200 * wall.Millisecond; gap < 3*wall.Second; gap += 800 * wall.Millisecond {
+			p := joinDemo(t, "failover")
+			var captions []string
+			watch := func(d wall.Span) {
+				for end := p.at + d; p.at < end; {
+					p.Player.SetReducedMotion(reducedMotion)
+					p.wait(wall.Millisecond)
+					captions = append(captions, p.Caption)
+				}
+			}
+			p.send(trace.Event{Kind: trace.Fault, What: trace.WhatCrash, Who: "n1", Data: trace.DataLose})
+			watch(gap)
+			p.send(trace.Event{Kind: trace.Heal, What: trace.WhatRestart, Who: "n1", Data: trace.DataLose})
+			watch(gap)
+			p.send(observation.Resynced.Event("n2", "n1"), observation.LinkUp.Event("n2", "n1"))
+			watch(8 * wall.Second)
+			want := "n1 crashes.|n1 restarts.|n2 copies the empty n1, and loses the key too."
+			if got := strings.Trim(strings.Join(slices.Compact(captions), "|"), "|"); got != want {
+				t.Errorf("with reduced motion %t and a gap of %v, the captions are %s", reducedMotion, gap, got)
+			}
+		}
+	}
+}
+
+func TestGateShowsTheTokenThatItHasIssued(t *testing.T) {
+	p := joinDemo(t, "paused-redlock")
+	s := p.Player.State().Clone()
+	s.Resources[0].Guard, s.Client("A").Fence = "fencing", trace.FenceResource
+	for want, fence := range map[string]int64{"no token yet": 0, "issued token 1": 1} {
+		s.Latest(func(e *trace.Event) bool { return e.Kind == trace.Hold }).Fence = fence
+		if got := labels.FirstTokens(s, &s.Resources[0]); p.Say.Say(got.Key, got.Args...) != want {
+			t.Errorf("the gate says %v, want %q", got, want)
 		}
 	}
 }
