@@ -66,11 +66,15 @@ type bar struct {
 	number   int               // its place among the steps of the cause, or 0
 	slow     bool              // the pause is a stall, during which the process runs
 	repeated bool              // an earlier key has the same text
+
+	described string   // replaces its text in a story's description
+	priority  priority // of a pause's label in a story, if the bar has no room for it
 }
 
 // The styles of bars.
 const (
 	keyBar     = "lease"
+	unheldBar  = "lease unheld" // a key whose client has not acquired the lock, or no longer holds it
 	workBar    = "work"
 	heldBar    = "held" // the client believes that it holds the lock, and does no work
 	pauseBar   = "pause"

@@ -147,7 +147,7 @@ func (d *canvas) clearPart(bar *bar, now trace.Time) draw.Box {
 	for i := range d.bars {
 		other := &d.bars[i]
 		covers := other.style == pauseBar && bar.style != pauseBar || other.style == transitBar && bar.style == workBar ||
-			other.style == bar.style && other.from > bar.from
+			other.style == bar.style && other.from > bar.from || other.style == downBar && bar.style == keyBar && d.story
 		if other.row == bar.row && covers && other.from <= now && other.from < bar.to {
 			avoid(d.x(other.from), d.x(other.to))
 		}

@@ -7,7 +7,7 @@ import (
 )
 
 // layers lists the styles of bars from back to front.
-var layers = [...]string{emptyBar, valueBar, oldBar, damagedBar, keyBar, waitBar, validBar, workBar, transitBar, pauseBar, downBar, heldBar}
+var layers = [...]string{emptyBar, valueBar, oldBar, damagedBar, unheldBar, keyBar, waitBar, validBar, workBar, transitBar, pauseBar, downBar, heldBar}
 
 func (d *canvas) drawBars() {
 	for _, style := range layers {

@@ -1,8 +1,6 @@
 package timechart
 
 import (
-	"cmp"
-	"slices"
 	"strconv"
 
 	"lockstep/sim/trace"
@@ -21,6 +19,10 @@ const (
 	titleHeight    = 22 * px
 	maxPanelHeight = 250 * px
 	longTagsWidth  = 480 * px // from this width on, writes get their longest labels
+	twoLinesHeight = 220 * px // from this height on, a panel has two lines of causes
+
+	// A fixed axis leaves this room for the label of a write at its end, in every language.
+	shortTagMargin, longTagMargin = 78 * px, 124 * px
 )
 
 // Picture returns the whole story as a picture of its own. o.ID must be unique on the page.
@@ -43,16 +45,13 @@ func (s *Story) Redraw(p *draw.Picture, width, height int, t trace.Time, o draw.
 // Draw adds the story to p, within area. The last run is drawn up to time t. Without titles, the
 // caller shows the outcome.
 func (s *Story) Draw(p *draw.Picture, area draw.Box, t trace.Time, titles bool) {
-	panels, thumbnail, wide := s.shownPanels(), area.H <= ThumbnailHeight*px, area.W > longTagsWidth
+	panels, thumbnail := s.shownPanels(), area.H <= ThumbnailHeight*px
 	if area.H < MinPairHeight*px {
 		panels = panels[len(panels)-1:]
 	}
-	if wide {
-		area = draw.At(area.X*12/13, area.Y*12/13, area.W*12/13, area.H*12/13)
-	}
-	plot := area
-	d := canvas{Picture: p, wide: wide, area: area, left: area.X + storyGutter, right: area.Right() - rightEdge, labels: new([]draw.Box)}
-	fitted := panels
+	d := s.canvasIn(area)
+	d.Picture, area = p, d.area
+	plot, fitted := area, panels
 	if thumbnail {
 		d.left, d.right = area.X+20*px, area.Right()-4*px
 		fitted = s.panels // the thumbnails of a pair have one scale
@@ -62,8 +61,8 @@ func (s *Story) Draw(p *draw.Picture, area draw.Box, t trace.Time, titles bool) 
 	}
 	for _, panel := range fitted { // the axis leaves room for the labels of the last writes
 		for i := range panel.writes {
-			if w := &panel.writes[i]; !thumbnail || w.blocked {
-				room := int64(area.Right() - d.left - tagWidth(d.writeText(w)) - 8*px)
+			if w := &panel.writes[i]; s.End == 0 && (!thumbnail || w.blocked) {
+				room := int64(area.Right() - d.left - tagWidth(d.writeTexts(w)[0]) - 8*px)
 				d.right = d.left + unit(min(int64(d.right-d.left), room*1000/max(panel.frame.position(w.at, 1000), 1)))
 			}
 		}
@@ -78,7 +77,7 @@ func (s *Story) Draw(p *draw.Picture, area draw.Box, t trace.Time, titles bool) 
 			d.now = min(d.now, t)
 			p.Until(min(until, panel.end))
 		}
-		d.storyPanel(panel, box, titles, thumbnail)
+		d.storyPanel(panel, box, titles, thumbnail, s.Moved)
 	}
 	if d.name, d.spare = "", maxAxisNumbers; !thumbnail {
 		d.axis(plot)
@@ -88,25 +87,68 @@ func (s *Story) Draw(p *draw.Picture, area draw.Box, t trace.Time, titles bool) 
 	}
 }
 
-// storyPanel draws one run. The page can reveal the part "story" gradually, while "rows" stays.
-func (d *canvas) storyPanel(p *storyPanel, area draw.Box, titled, thumbnail bool) {
+// canvasIn returns a canvas with the longest axis that an area allows.
+func (s *Story) canvasIn(area draw.Box) *canvas {
+	wide, margin := area.W > longTagsWidth, shortTagMargin
+	if wide {
+		area, margin = draw.At(area.X*12/13, area.Y*12/13, area.W*12/13, area.H*12/13), longTagMargin
+	}
+	if s.End == 0 {
+		margin = rightEdge
+	}
+	return &canvas{story: true, wide: wide, area: area, left: area.X + storyGutter, right: area.Right() - margin, labels: new([]draw.Box)}
+}
+
+// Position returns where a moment lies on a fixed axis, in thousandths of the picture's width. It needs no runs.
+func (s *Story) Position(t trace.Time, width int) int {
+	d := s.canvasIn(draw.At(0, 0, unit(width)*px, 0))
+	d.Chart = &Chart{frame: Frame{To: s.End}}
+	return int((int64(d.x(t))*1000 + int64(d.area.W)/2) / int64(d.area.W))
+}
+
+// drawFaultTie draws a line from the fault that begins or ends at a time to the bottom of the picture.
+func (d *canvas) drawFaultTie(at trace.Time) {
+	row := lockRow
+	for _, b := range d.bars {
+		if (b.style == pauseBar || b.style == downBar) && (b.from == at || b.to == at) {
+			row = b.row
+		}
+	}
+	d.Line("fault-tie", d.x(at), d.boxes[row].Bottom(), d.x(at), d.area.Bottom())
+}
+
+// arrangeStory gives each row its box, and returns how many lines of causes fit above them.
+func (d *canvas) arrangeStory(area draw.Box, titled, thumbnail bool) (lines int) {
 	top := area.Y + 5*px
-	d.begin("rows")
 	if titled && !thumbnail {
-		d.drawTitle(p, area)
 		top += titleHeight
 	}
 	if !thumbnail {
-		top += lineHeight + 4*px
+		if lines = 1; area.Bottom()-top+titleHeight >= twoLinesHeight {
+			lines = 2
+		}
+		top += unit(lines)*lineHeight + 4*px
 	}
 	room := area.Bottom() - top - 5*px
 	h := min(room*22/100, 32*px)
 	gaps := min(room-3*h, 76*px)
 	top += (room - 3*h - gaps) / 2
 	d.boxes, d.taken, d.tags = nil, nil, nil
-	for i, y := range []unit{top, top + h + gaps*36/100, top + 2*h + gaps}[:len(d.rows)] {
-		b, x := draw.At(d.left, y, d.right-d.left, h), (area.X+d.left)/2
-		d.boxes = append(d.boxes, b)
+	for _, y := range []unit{top, top + h + gaps*36/100, top + 2*h + gaps}[:len(d.rows)] {
+		d.boxes = append(d.boxes, draw.At(d.left, y, d.right-d.left, h))
+	}
+	return lines
+}
+
+// storyPanel draws one run. The page can reveal the part "story" gradually, while "rows" stays.
+func (d *canvas) storyPanel(p *storyPanel, area draw.Box, titled, thumbnail bool, moved trace.Time) {
+	lines := d.arrangeStory(area, titled, thumbnail)
+	d.begin("rows")
+	if titled && !thumbnail {
+		d.drawTitle(p, area)
+	}
+	for i, b := range d.boxes {
+		x := (area.X + d.left) / 2
 		d.Line("lane", d.left, b.MidY(), d.right, b.MidY())
 		switch id := d.identity(i - 1); {
 		case i == lockRow && thumbnail:
@@ -126,29 +168,29 @@ func (d *canvas) storyPanel(p *storyPanel, area draw.Box, titled, thumbnail bool
 	d.drawOverlapGrounds(3 * px)
 	d.drawBars()
 	d.drawOverlapOutlines(3 * px)
-	for i := range p.writes {
-		w := &p.writes[i]
-		d.tags = append(d.tags, draw.At(d.x(w.at)+5*px, d.boxes[w.row].MidY()-9*px, tagWidth(d.writeText(w)), 18*px))
+	if moved > 0 {
+		d.drawFaultTie(moved)
 	}
+	texts := d.placeWrites(p.writes)
 	d.drawMarks()
 	if !thumbnail {
 		d.spare = len(d.bars)
 		for r := range noRank {
 			d.drawBarLabels(r)
 		}
-		d.drawCauses(p.causes)
+		d.drawCauses(append(d.unlabeledPauses(p), p.causes...), lines)
 		d.drawOverlapTag()
 	}
 	for i := range p.writes {
 		switch w := &p.writes[i]; {
 		case w.at > d.now:
 		case w.blocked:
-			d.tag("write blocked-tag", d.tags[i], d.writeText(w))
+			d.tag("write blocked-tag", d.tags[i], texts[i])
 		case thumbnail:
 		case w.harmful <= d.now:
-			d.tag("write ruined-tag", d.tags[i], d.writeText(w))
+			d.tag("write ruined-tag", d.tags[i], texts[i])
 		default:
-			d.tag("write", d.tags[i], d.writeText(w))
+			d.tag("write", d.tags[i], texts[i])
 		}
 	}
 }
@@ -177,111 +219,4 @@ func (d *canvas) drawTitle(p *storyPanel, area draw.Box) {
 	if d.now >= p.end {
 		d.text(class+align, x, y, outcome)
 	}
-}
-
-func (d *canvas) writeText(w *write) string {
-	if d.wide {
-		return w.texts[0]
-	}
-	return w.texts[len(w.texts)-1]
-}
-
-func tagWidth(text string) unit { return TextWidth(text, textSize, true) + 12*px }
-
-func (d *canvas) tag(class string, b draw.Box, text string) {
-	d.group("tag " + class)
-	d.Rect("tag-ground", b, b.H/2)
-	d.text("strong mid", b.MidX(), b.MidY(), text)
-	d.S("</g>")
-}
-
-// drawOverlapTag names the first overlap, between the clients' rows.
-func (d *canvas) drawOverlapTag() {
-	if len(d.overlaps) == 0 || d.overlaps[0].from > d.now {
-		return
-	}
-	o, class, text := d.overlaps[0], "alarm", d.words.Say("scene.two-believe")
-	if d.guarded {
-		class = "caution"
-	}
-	b, w := d.box(o.a, o.from, o.to), tagWidth(text)
-	x := b.MidX() - w/2
-	if b.W < w/2 { // beside a narrow overlap, which it would hide
-		if x = b.X - w + 2*px; x < d.left {
-			x = b.Right() - 2*px
-		}
-	}
-	d.tag(class, draw.At(min(x, d.area.Right()-w-px), (b.Bottom()+d.boxes[o.b].Y)/2-9*px, w, 18*px), text)
-}
-
-// drawCauses writes one line of labels, each at its moment. It admits them by rank in their shortest
-// forms, and lengthens those that have room before it admits any remark. The choice does not depend
-// on the playhead.
-func (d *canvas) drawCauses(causes []cause) {
-	causes = slices.Clone(causes)
-	slices.SortStableFunc(causes, func(a, b cause) int { return cmp.Compare(a.at, b.at) })
-	texts := make([]string, len(causes))
-	try := func(i int, text string) bool {
-		old := texts[i]
-		if texts[i] = text; d.lineUp(causes, texts) == nil {
-			texts[i] = old
-		}
-		return texts[i] == text
-	}
-	for _, ranks := range [...][]rank{{outcomeRank, causeRank, eventRank}, {valueRank}} {
-		var admitted []int
-		for _, r := range ranks {
-			for i, c := range causes {
-				if c.rank == r && try(i, c.texts[len(c.texts)-1]) {
-					admitted = append(admitted, i)
-				}
-			}
-		}
-		for _, i := range admitted {
-			for _, text := range causes[i].texts {
-				if try(i, text) {
-					break
-				}
-			}
-		}
-	}
-	top := d.boxes[lockRow].Y
-	for i, x := range d.lineUp(causes, texts) {
-		if c := &causes[i]; texts[i] != "" && c.at <= d.now {
-			class := toneStyles[c.tone].class
-			if c.tone == plain {
-				class = "finding-text"
-			}
-			d.text(class+" halo", x, top-16*px, unseen.Escape(texts[i]))
-			if !slices.ContainsFunc(d.marks, func(m mark) bool { return m.at == c.at && m.style == faultMark && m.row == lockRow }) {
-				d.Line("flag", min(max(d.x(c.at), x), x+TextWidth(texts[i], resultSize, true)), top-9*px, d.x(c.at), top-2*px)
-			}
-		}
-	}
-}
-
-// lineUp returns the left edges at which texts do not touch, or nil if one would leave its moment.
-func (d *canvas) lineUp(causes []cause, texts []string) []unit {
-	const gap = 10 * px
-	lefts, edge := make([]unit, len(texts)), d.area.X+4*px
-	for i, text := range texts {
-		if w := TextWidth(text, resultSize, true); text != "" {
-			lefts[i] = max(d.x(causes[i].at)-w/2, edge)
-			edge = lefts[i] + w + gap
-		}
-	}
-	edge = d.area.Right() - 4*px
-	for i, text := range slices.Backward(texts) {
-		if w, x := TextWidth(text, resultSize, true), d.x(causes[i].at); text != "" {
-			reach := gap
-			if causes[i].rank == outcomeRank { // its line leads back
-				reach = 56 * px
-			}
-			lefts[i] = min(lefts[i], edge-w, x+reach)
-			if edge = lefts[i] - gap; lefts[i] < d.area.X || lefts[i]+w < x-reach {
-				return nil
-			}
-		}
-	}
-	return lefts
 }

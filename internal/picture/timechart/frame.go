@@ -171,14 +171,22 @@ func moved(a, b *Chart, d trace.Duration) string {
 	return ""
 }
 
+// MovedAt returns the moment that the slider moves, and reports whether the run has it.
+func (c *Chart) MovedAt() (trace.Time, bool) {
+	if m := c.moment(c.frame.Moved); m != nil {
+		return m.at, true
+	}
+	return 0, false
+}
+
 // Position returns where the moment that the slider moves lies on the axis, in thousandths of its
 // length. It reports whether the run has that moment.
 func (c *Chart) Position() (int, bool) {
-	m := c.moment(c.frame.Moved)
-	if m == nil || m.at < c.frame.From || m.at > c.frame.To {
+	at, ok := c.MovedAt()
+	if !ok || at < c.frame.From || at > c.frame.To {
 		return 0, false
 	}
-	return int(c.frame.position(m.at, 1000)), true
+	return int(c.frame.position(at, 1000)), true
 }
 
 // fit sets the scales. The slider's moment ranges from low to high, if high is not 0.

@@ -22,6 +22,12 @@ type Story struct {
 	Recent    bool // the axis begins with the work that the last fault met, instead of at 0
 	FirstOnly bool // only the first run is drawn and described, on the axis of both
 
+	// End, if it is not 0, fixes the axis, so that the stories of similar runs can replace each other.
+	// A run is then drawn up to its [FirstOrdersEnd], and needs no answer unless it has stopped.
+	End   trace.Time
+	Moved trace.Time // if it is not 0, a line leads down from the fault that begins or ends then
+
+	through  trace.Time // the axis reaches at least this time
 	from, to trace.Time
 	panels   []*storyPanel
 }
@@ -34,8 +40,54 @@ type Run struct {
 	Met    bool             // the run is a repair that works
 }
 
-// HasStory reports whether a story can show the run with a Start event.
-func HasStory(start *trace.Event) bool { return history.SingleLock(start) }
+// HasStory reports whether a story can take the place of the machines of the run with a Start event.
+// The run of a lone Redlock client is about its nodes, which a story does not show.
+func HasStory(start *trace.Event) bool {
+	return fitsThreeLanes(start) && (len(start.Clients) > 1 || !start.Clients[0].UsesQuorum())
+}
+
+// fitsThreeLanes reports whether a run has a single lock. Its fencing tokens may also come from Redis.
+func fitsThreeLanes(start *trace.Event) bool {
+	plain := *start
+	plain.Clients = slices.Clone(start.Clients)
+	for i := range plain.Clients {
+		if c := &plain.Clients[i]; c.Fence == trace.FenceRedis || c.Fence == trace.FenceAtomic {
+			c.Fence = ""
+		}
+	}
+	return history.SingleLock(&plain)
+}
+
+// FigureStory returns the story to print beside a figure of r, whose playback ends at until, or with
+// the run if that is 0. The story includes the figure's last stop, and the work that is under way
+// then. It is nil if the run has none, or if the figure ends before the run's answer.
+func FigureStory(say phrase.Catalog, r Run, lastStop, until trace.Time) *Story {
+	if !fitsThreeLanes(r.Events[0]) || until > 0 && until < r.answered().T {
+		return nil
+	}
+	through := cmp.Or(lastStop, FirstOrdersEnd(r.Events))
+	for _, s := range history.ReadWork(r.eventsUntil(cmp.Or(until, never))).Sections {
+		if s.Enter.T <= lastStop && s.End != nil {
+			through = max(through, s.End.T)
+		}
+	}
+	return &Story{Words: say, Runs: []Run{r}, through: min(through, cmp.Or(until, never))}
+}
+
+// FirstOrdersEnd returns the time by which every client has written, or has left the critical
+// section without a write. If one never does, it is the time of the last event.
+func FirstOrdersEnd(events []*trace.Event) trace.Time {
+	var done []string
+	for _, e := range events {
+		ends := e.Kind == trace.Write || e.Kind == trace.Leave && e.Why != ""
+		if ends && !slices.Contains(done, e.Who) {
+			if done = append(done, e.Who); len(done) == len(events[0].Clients) {
+				return e.T
+			}
+		}
+	}
+	return events[len(events)-1].T
+}
 
 // stopped reports whether no client can acquire the lock again.
 func (r *Run) stopped() bool { return r.Answer.Class == "stopped" }
@@ -94,17 +146,27 @@ func (s *Story) read() {
 		return
 	}
 	ends := make([]trace.Time, len(s.Runs))
+	s.to = max(s.End, s.through)
 	for i := range s.Runs {
-		from, to := s.Runs[i].period()
-		if s.Recent && from > to/20 {
-			s.from = from
+		switch r := &s.Runs[i]; {
+		case s.End == 0:
+			from, to := r.period()
+			if s.Recent && from > to/20 {
+				s.from = from
+			}
+			ends[i], s.to = to, max(s.to, to)
+		case r.stopped():
+			ends[i] = s.End
+		default:
+			ends[i] = min(FirstOrdersEnd(r.Events), s.End)
 		}
-		ends[i], s.to = to, max(s.to, to)
 	}
-	ends[len(ends)-1] = s.to
+	if s.End == 0 {
+		ends[len(ends)-1] = s.to
+	}
 	frame := Frame{From: s.from, To: max(s.to, s.from.Add(10*trace.Millisecond))}
 	for i := range s.Runs {
-		s.panels = append(s.panels, readStory(&s.Runs[i], s.Words, frame, ends[i], s.Runs[0].stopped()))
+		s.panels = append(s.panels, s.readPanel(&s.Runs[i], frame, ends[i]))
 	}
 }
 
@@ -138,26 +200,30 @@ func (s *Story) Describe(t trace.Time) string {
 	return strings.Join(sentences, " ")
 }
 
+// sentences describes the panel up to now. A period that has not ended by then is described by its start.
 func (p *storyPanel) sentences(now trace.Time) (sentences []string) {
 	var facts []cause
 	add := func(from, to trace.Time, what string) {
-		at := p.span(trace.Duration(max(from, p.frame.From)))
-		text := p.say("story.at", "time", at, "what", what)
-		if to > from {
-			text = p.say("story.during", "from", at, "to", p.span(trace.Duration(min(to, now))), "what", what)
+		start := p.span(trace.Duration(from))
+		text := p.say("story.at", "time", start, "what", what)
+		if to > now {
+			text = p.say("story.since", "from", start, "what", what)
+		} else if end := p.span(trace.Duration(to)); to > from && end != start {
+			text = p.say("story.during", "from", start, "to", end, "what", what)
 		}
 		if from <= now {
 			facts = append(facts, cause{at: from, texts: []string{text}})
 		}
 	}
 	for _, c := range p.causes {
-		add(c.at, 0, c.texts[0])
+		if c.known <= now {
+			add(c.at, c.known, cmp.Or(c.described, c.texts[0]))
+		}
 	}
 	for _, b := range p.bars {
-		switch {
-		case b.style == keyBar && b.who != nobody:
-			add(b.from, b.to, strings.Join(append([]string{p.say("story.holds", "who", p.rows[b.who+1].id)}, b.texts[:min(len(b.texts), 1)]...), ", "))
-		case len(b.texts) > 0:
+		if b.described != "" {
+			add(b.from, b.to, b.described)
+		} else if len(b.texts) > 0 {
 			add(b.from, b.to, p.named(b.row, b.texts[0]))
 		}
 	}

@@ -49,15 +49,19 @@ func roundsLesson() *lesson.Lesson {
 	return l
 }
 
-// storyRun plays r for up to 30 s, or to its end if it is no shop.
-func storyRun(r *run.Run, title string) timechart.Run {
+func playUntil(r *run.Run, until trace.Time) ([]trace.Event, error) {
 	engine := world.NewEngine()
 	defer engine.Close()
+	return library().Play(engine, r, until)
+}
+
+// storyRun plays r for up to 30 s, or to its end if it is no shop.
+func storyRun(r *run.Run, title string) timechart.Run {
 	var until trace.Time
 	if r.Scenario == shop.Scenario {
 		until = 30_000 * ms
 	}
-	events := because.Pointers(must(library().Play(engine, r, until)))
+	events := because.Pointers(must(playUntil(r, until)))
 	return timechart.Run{Title: title, Events: events, Answer: faultanswer.OrVerdict(english(), events, verdict.Judge(english(), events))}
 }
 
@@ -100,12 +104,12 @@ func TestStoriesOfTheRoundsExplainTheirResults(t *testing.T) {
 		"keep-selling/A replica":          "nobody promotes n2|✕ sales stop",
 		"keep-selling/Sentinel":           "n1 crashes|n2 takes over, has key|✓ sales continue",
 		"lose-the-key":                    "crash|copy lost|n2 takes over, no key|two holders",
-		"survive-the-crash/Redlock":       "n1 crashes|4 of 5 nodes|waits",
+		"survive-the-crash/Redlock":       "n1 crashes|5, then 4 of 5 nodes|waits",
 		"survive-the-crash/Two replicas":  "2 copies lost|no key|two holders",
 		"survive-the-crash/Fast failover": "copy lost|no key|two holders",
 		"beat-redlock":                    "5 of 5 nodes|paused 8.5 s, no renewals|A’s lock expires|two holders",
 		"protect-the-stock/Renew faster":  "no renewals|two holders",
-		"protect-the-stock/Fencing":       "token 1|token 2|A’s write is rejected|✕ 1 < 2|caution|✓ 1 sold + 19 left = 20",
+		"protect-the-stock/Fencing":       "token 1|token 2|>rejected<|caution|✓ 1 sold + 19 left = 20",
 		"protect-the-stock/Seven nodes":   "7 of 7 nodes|two holders",
 	}
 	eachStory(roundsLesson(), func(name string, runs ...timechart.Run) {
@@ -120,7 +124,7 @@ func TestStoriesOfTheRoundsExplainTheirResults(t *testing.T) {
 		}
 		delete(want, name)
 		checkAgainstHistory(t, name, &timechart.Story{Words: english(), Runs: runs[len(runs)-1:]})
-		checkLabels(t, name, runs)
+		checkLabels(t, name, timechart.Story{Runs: runs}, 300)
 	})
 	if len(want) > 0 {
 		t.Errorf("these results have no story: %v", want)
@@ -130,7 +134,8 @@ func TestStoriesOfTheRoundsExplainTheirResults(t *testing.T) {
 var (
 	axisLine    = regexp.MustCompile(`class="time-axis" x1="([\d.]+)" y1="[\d.]+" x2="([\d.]+)"`)
 	overlapRect = regexp.MustCompile(`class="(?:overlap|harmless)" x="([\d.]+)" y="[\d.]+" height="[\d.]+" width="([\d.]+)"`)
-	writeTag    = regexp.MustCompile(`class="tag write ?([\w-]*)"><rect class="tag-ground" x="([\d.]+)".*?>([^<]+)</text>`)
+	writeTag    = regexp.MustCompile(`class="tag write ?([\w-]*)"><rect class="tag-ground" x="([\d.]+)" y="[\d.]+" height="18" width="([\d.]+)".*?>([^<]+)</text>`)
+	barRect     = regexp.MustCompile(`<rect class="(lease|work|pause|transit|tag-ground) ?([\w -]*)" x="([\d.]+)" y="([\d.]+)" height="([\d.]+)" width="([\d.]+)"`)
 	textElement = regexp.MustCompile(`<text class="([^"]*)" x="([\d.]+)" y="([\d.]+)">([^<]+)</text>`)
 )
 
@@ -182,28 +187,73 @@ func checkAgainstHistory(t *testing.T, name string, s *timechart.Story) (overlap
 	tags := writeTag.FindAllStringSubmatch(svg, -1)
 	if !slices.EqualFunc(tags, received, func(tag []string, e *trace.Event) bool {
 		applied := e.OK && e.Why == ""
-		if shop.Is(events[0]) && applied && (!strings.HasSuffix(tag[3], "→ "+e.Value) || shop.Overwrites(e) && tag[1] != "ruined-tag") {
+		if shop.Is(events[0]) && applied && (!strings.HasSuffix(tag[4], "→ "+e.Value) || shop.Overwrites(e) && tag[1] != "ruined-tag") {
 			return false
 		}
 		harmless := events[len(events)-1].Verdict != trace.VerdictBroken
-		return math.Abs(number(tag[2])-5-x(e.T)) <= .1 && (tag[1] == "blocked-tag") != applied && !(harmless && tag[1] == "ruined-tag")
+		adjoins := number(tag[2])-5.1 <= x(e.T) && x(e.T) <= number(tag[2])+number(tag[3])+3.1
+		return adjoins && (tag[1] == "blocked-tag") != applied && !(harmless && tag[1] == "ruined-tag")
 	}) {
 		t.Errorf("%s: %d writes are drawn as %q", name, len(received), tags)
 	}
 	for _, section := range history.ReadWork(events).Sections { // a write must not lack its work
-		who := fmt.Sprintf(`class="work %s"`, draw.ClassOf(slices.IndexFunc(events[0].Clients, func(c trace.ClientInfo) bool { return string(c.ID) == section.Enter.Who })))
+		who := fmt.Sprintf(`class="work %s"`, classOf(events[0], section.Enter.Who))
 		if section.End != nil && from <= section.Enter.T && section.End.T < to && !strings.Contains(svg, who) {
 			t.Errorf("%s: the work of %s is missing", name, section.Enter.Who)
 		}
 	}
+	checkHolds(t, name, svg, events, x)
+	checkTags(t, name, svg, received, x)
 	return len(shared), len(received)
 }
 
+func classOf(start *trace.Event, who string) string {
+	return draw.ClassOf(slices.IndexFunc(start.Clients, func(c trace.ClientInfo) bool { return string(c.ID) == who }))
+}
+
+// checkHolds verifies that each solid bar of the lock lies within a hold of its client, which has no other bar.
+func checkHolds(t *testing.T, name, svg string, events []*trace.Event, x func(trace.Time) float64) {
+	t.Helper()
+	holds := history.ReadWork(events).Holds
+	for _, bar := range barRect.FindAllStringSubmatch(svg, -1) {
+		if bar[1] != "lease" || strings.HasPrefix(bar[2], "unheld") {
+			continue
+		}
+		left, right := number(bar[3]), number(bar[3])+number(bar[6])
+		i := slices.IndexFunc(holds, func(h *history.Hold) bool {
+			const release = 9.5 // the key may outlast the hold by 3% of the axis
+			return classOf(events[0], h.Start.Who) == bar[2] && x(h.Start.T) <= left+.1 && (h.End == nil || right <= x(h.End.T)+release)
+		})
+		if i < 0 {
+			t.Errorf("%s: the bar %s is not a hold", name, bar[0])
+			continue
+		}
+		holds = slices.Delete(holds, i, i+1)
+	}
+}
+
+// checkTags verifies that the label of a write covers no bar but the work that it is part of.
+func checkTags(t *testing.T, name, svg string, writes []*trace.Event, x func(trace.Time) float64) {
+	t.Helper()
+	rects := barRect.FindAllStringSubmatch(svg, -1)
+	for i, tag := range rects[len(rects)-len(writes):] {
+		for _, bar := range rects[:len(rects)-len(writes)+i] {
+			left, right, at := number(bar[3]), number(bar[3])+number(bar[6]), x(writes[i].T)
+			own := (bar[1] == "work" || bar[1] == "transit") && left-.1 <= at && at <= right+.1
+			across := number(tag[3]) < right && left < number(tag[3])+number(tag[6])
+			if !own && across && number(tag[4]) < number(bar[4])+number(bar[5]) && number(bar[4]) < number(tag[4])+18 {
+				t.Errorf("%s: the label of the write at %v covers %s", name, writes[i].T, bar[0])
+			}
+		}
+	}
+}
+
 // checkLabels verifies that a story's texts stay within a phone's picture and apart, in every language.
-func checkLabels(t *testing.T, name string, runs []timechart.Run) {
+func checkLabels(t *testing.T, name string, story timechart.Story, height int) {
 	t.Helper()
 	for _, lang := range phrase.Languages {
-		s := &timechart.Story{Words: coursetest.Phrases(t, lang), Runs: runs}
+		s := story
+		s.Words = coursetest.Phrases(t, lang)
 		if text := s.Describe(end); strings.ContainsAny(text, "{}") || strings.Contains(text, "chart.") || strings.Contains(text, "scene.") {
 			t.Errorf("%s lacks a phrase in %s: %s", name, lang, text)
 		}
@@ -212,7 +262,7 @@ func checkLabels(t *testing.T, name string, runs []timechart.Run) {
 			left, right, y float64
 		}
 		var placed []label
-		for _, m := range textElement.FindAllStringSubmatch(phoneStory(s), -1) {
+		for _, m := range textElement.FindAllStringSubmatch(string(s.Picture(360, height, draw.Options{ID: "test"}).SVG()), -1) {
 			size, classes := 12*draw.Px, strings.Fields(m[1])
 			if classes[0] == "finding-text" {
 				size = 13 * draw.Px
@@ -225,7 +275,7 @@ func checkLabels(t *testing.T, name string, runs []timechart.Run) {
 			} else if slices.Contains(classes, "end") {
 				l.left -= width
 			}
-			if l.right = l.left + width; l.left < 0 || l.right > 360 || l.y < 10 || l.y > 300 {
+			if l.right = l.left + width; l.left < 0 || l.right > 360 || l.y < 10 || l.y > float64(height) {
 				t.Errorf("%s, %s: %q leaves the picture", name, lang, text)
 			}
 			for _, other := range placed {

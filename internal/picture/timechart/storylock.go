@@ -1,13 +1,13 @@
 package timechart
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
 	"lockstep/internal/analysis/availability"
 	"lockstep/internal/analysis/history"
 	"lockstep/sim/trace"
-	"lockstep/web/words"
 )
 
 // A lockState is the combined state of the nodes that grant the lock, from one event until the next state.
@@ -15,18 +15,36 @@ type lockState struct {
 	since  *trace.Event
 	nodes  *availability.State
 	down   bool           // too few of them are running
-	holder *history.Lease // one copy of the key that keeps other clients out, or nil
+	key    *history.Lease // one copy of the key that keeps other clients out, or nil
 	copies int
+	hold   *history.Hold // by which the key's owner holds the lock, or nil
 }
 
 func sameKey(a, b *history.Lease) bool {
 	return a != nil && b != nil && a.Owner == b.Owner && a.Start.After.Value == b.Start.After.Value
 }
 
-// lockStates follows the key on the current primary, or on a quorum. A key holds the lock from when
+// holdOf returns the hold that rests on a key just after e, or nil. A key has none before its attempt
+// has succeeded, and after its client has released the lock, given it up or crashed.
+func (p *storyPanel) holdOf(key *history.Lease, e *trace.Event) *history.Hold {
+	set, _ := trace.ParseMsg(cmp.Or(key.Origin, key).Start.Msg)
+	for _, h := range p.h.Holds {
+		acquired := h.Start.Attempt == set.Attempt || h.Start.Token != "" && h.Start.Token == key.Start.After.Value
+		if h.Start.Who == key.Owner && acquired && lastsAfter(h, e) {
+			return h
+		}
+	}
+	return nil
+}
+
+func lastsAfter(h *history.Hold, e *trace.Event) bool {
+	return h.Start.Seq <= e.Seq && (h.End == nil || e.Seq < h.End.Seq)
+}
+
+// lockStates follows the key on the current primary, or on a quorum. A key keeps others out from when
 // it is on enough running nodes, until enough of them lack it to grant the lock again.
 func (p *storyPanel) lockStates() (states []lockState) {
-	lock, timeline := &p.start.Clients[0], availability.Read(p.events)
+	lock := &p.start.Clients[0]
 	var leases []*history.Lease
 	changes := map[*trace.Event]bool{}
 	for _, l := range p.h.Leases {
@@ -37,20 +55,23 @@ func (p *storyPanel) lockStates() (states []lockState) {
 			}
 		}
 	}
-	for _, s := range timeline {
+	for _, h := range p.h.Holds {
+		changes[h.Start], changes[h.End] = true, true
+	}
+	for _, s := range p.timeline {
 		changes[s.Since] = true
+	}
+	configured := lock.Nodes
+	if !lock.UsesQuorum() {
+		configured = configured[:1]
 	}
 	var last lockState
 	for _, e := range p.events {
 		if !changes[e] {
 			continue
 		}
-		s, voters := lockState{since: e, nodes: timeline.At(e)}, lock.Nodes
-		if s.nodes.Primary != "" {
-			voters = []trace.NodeID{s.nodes.Primary}
-		} else if !lock.UsesQuorum() {
-			voters = voters[:1]
-		}
+		s := lockState{since: e, nodes: p.timeline.At(e)}
+		voters := s.nodes.Voters(configured)
 		up, need := s.nodes.Up(voters), len(voters)/2+1
 		s.down = len(up) < need
 		keys := slices.DeleteFunc(slices.Clone(leases), func(l *history.Lease) bool { return s.down || !l.Covers(e) || !slices.Contains(up, l.Node) })
@@ -61,110 +82,184 @@ func (p *storyPanel) lockStates() (states []lockState) {
 					n++
 				}
 			}
-			holds := n >= need || sameKey(key, last.holder) && len(up)-n < need
-			if holds && (n > s.copies || n == s.copies && len(key.TTLs) > len(s.holder.TTLs)) {
-				s.holder, s.copies = key, n
+			blocks := n >= need || sameKey(key, last.key) && len(up)-n < need
+			if blocks && (n > s.copies || n == s.copies && len(key.TTLs) > len(s.key.TTLs)) {
+				s.key, s.copies = key, n
 			}
 		}
-		if s.down != last.down || s.copies != last.copies || s.holder != nil && !sameKey(s.holder, last.holder) || e == s.nodes.Election {
+		if s.key != nil {
+			s.hold = p.holdOf(s.key, e)
+		}
+		if s.down != last.down || s.copies != last.copies || s.hold != last.hold || s.key != nil && !sameKey(s.key, last.key) || e == s.nodes.Election {
 			states, last = append(states, s), s
 		}
 	}
 	return states
 }
 
-// readLock draws the lock's row, and says how each holder lost the lock.
+// A tenure is the time for which one key keeps others out, either under one hold or under none.
+type tenure struct {
+	lockState // its last state
+	from, to  trace.Time
+	counts    []int // on how many nodes the key was, apart from brief changes
+}
+
+// readLock draws the lock's row, and says how each key was lost.
 func (p *storyPanel) readLock() {
 	states, brief := p.lockStates(), p.brief()
-	var previous lockState
+	var tenures []*tenure
+	var open *tenure // it lasts until now, or until an outage
 	for i, s := range states {
 		from, to := s.since.T, never
 		if i+1 < len(states) {
 			to = states[i+1].since.T
 		}
-		continues := sameKey(s.holder, previous.holder)
-		if s.since == s.nodes.Election {
-			p.readElection(s)
-		} else if previous.holder != nil && !continues && !s.down {
-			p.readLoss(previous.holder, s.since)
-		}
-		previous = s
-		switch {
-		case s.down:
+		if s.down {
 			p.addBar(lockRow, nobody, from, to, downBar, p.outageTexts(s)...)
 			continue
-		case s.holder == nil:
-			continue
-		case continues && to-from < brief: // a command reaches the nodes one after another
-			p.bars[len(p.bars)-1].to = to
-			continue
-		case continues && from-p.bars[len(p.bars)-1].from < brief:
-			from, p.bars = p.bars[len(p.bars)-1].from, p.bars[:len(p.bars)-1]
 		}
-		p.addKey(s, from, to)
+		same := open != nil && sameKey(s.key, open.key)
+		if s.since == s.nodes.Election {
+			p.readElection(s)
+		} else if open != nil && !same && !states[i-1].down {
+			p.readLoss(open, s.since)
+		}
+		if s.key == nil {
+			open = nil
+			continue
+		}
+		lingers := same && s.hold == nil && open.hold != nil && to-open.to < 3*brief && to-timeOf(open.hold.End) < 3*brief // until the release arrives
+		if lingers {
+			open.to = to
+			continue
+		}
+		if !same || s.hold != open.hold || s.hold == nil && states[i-1].down {
+			open = &tenure{from: from}
+			tenures = append(tenures, open)
+		}
+		if open.lockState, open.to = s, to; min(to, p.end)-from >= brief { // a command reaches the nodes one after another
+			open.counts = append(open.counts, s.copies)
+		}
+	}
+	for _, t := range tenures {
+		if t.hold != nil {
+			p.addHold(t)
+		} else if min(t.to, p.end)-t.from >= brief {
+			p.addUnheldKey(t)
+		}
 	}
 }
 
-// addKey draws a holder's key, with its TTL or the number of its nodes, and its renewals.
-func (p *storyPanel) addKey(s lockState, from, to trace.Time) {
-	key, lock := s.holder, &p.start.Clients[0]
-	b := p.addBar(lockRow, p.client(key.Owner), from, to, keyBar)
-	if b.who != nobody {
-		b.badges = []int{b.who}
+// nodeCount returns the labels of the number of nodes that have had a key, longest first.
+func (p *storyPanel) nodeCount(t *tenure) []string {
+	first, last := t.copies, t.copies
+	if n := len(t.counts); n > 0 {
+		first, last = t.counts[0], t.counts[n-1]
 	}
+	count := []string{"first", strconv.Itoa(first), "n", strconv.Itoa(last), "of", strconv.Itoa(len(p.start.Clients[0].Nodes))}
+	texts := []string{p.say("story.nodes", count...), p.words.Say("scene.of", count...)}
+	if first != last {
+		texts = slices.Insert(texts, 0, p.say("story.nodes.changed", count...))
+	}
+	return texts
+}
+
+// ttlOf returns the label of a key's TTL if that explains the length of its bar, or else nil.
+func (p *storyPanel) ttlOf(t *tenure) []string {
+	key := t.key
 	set := key.Start
 	if set.After.Persistent() { // SETNX, and perhaps EXPIRE
 		set = key.TTLs[len(key.TTLs)-1]
 	}
-	switch count := []string{"n", strconv.Itoa(s.copies), "of", strconv.Itoa(len(lock.Nodes))}; {
-	case lock.UsesQuorum():
-		b.texts = []string{p.say("story.nodes", count...), p.words.Say("scene.of", count...)}
-	case set.After.Persistent():
-		b.texts = []string{p.words.Say("scene.slot.no-ttl"), p.words.Say("scene.no-ttl")}
-	case key.Origin == nil:
-		b.texts = []string{p.say("ttl", "time", p.span(set.TTL()))}
+	if set.After.Persistent() {
+		return []string{p.words.Say("scene.slot.no-ttl"), p.words.Say("scene.no-ttl")}
 	}
-	outlasts := min(leaseEnd(key), p.end) > set.T.Add(set.TTL())
-	for _, f := range key.TTLs {
-		if f.Purpose != trace.ToExtend {
-			continue
-		}
-		if b.ttls = key.TTLs; outlasts && from <= f.T && f.T < to {
+	length := t.to.Sub(t.from)
+	if off := length - set.TTL(); key.Origin == nil && t.to != never && max(off, -off) <= length/20 {
+		return []string{p.say("ttl", "time", p.span(set.TTL()))}
+	}
+	return nil
+}
+
+// addHold draws one hold as one bar, and its renewals if it has needed them.
+func (p *storyPanel) addHold(t *tenure) {
+	who, lock := p.client(t.key.Owner), &p.start.Clients[0]
+	b := p.addBar(lockRow, who, t.from, t.to, keyBar, p.ttlOf(t)...)
+	if lock.UsesQuorum() {
+		b.texts = p.nodeCount(t)
+	}
+	if b.badges, b.described = []int{who}, p.say("story.holds", "who", t.key.Owner); len(b.texts) > 0 {
+		b.described = p.say("story.with", "what", b.described, "more", b.texts[0])
+	} else {
+		b.texts = []string{p.say("story.holds.short")}
+	}
+	if min(leaseEnd(t.key), p.end) <= t.from.Add(p.start.Clients[who].TTL) {
+		return
+	}
+	for _, f := range t.key.TTLs {
+		if f.Purpose == trace.ToExtend && t.from <= f.T && f.T < t.to {
 			p.addMark(lockRow, nobody, f.T, flagMark, "")
-			p.addCause(f.T, good, valueRank, p.say("story.renews"))
+			p.addCause(f.T, plain, remark, p.say("story.renews")).who = who
 		}
 	}
 }
 
-// readLoss labels the event that has ended a holder's lock, unless that is its release or a fault.
-func (p *storyPanel) readLoss(key *history.Lease, e *trace.Event) {
-	who, r := p.client(key.Owner), outcomeRank
-	if !p.working(key.Owner, e.T) { // the key was left behind
-		who, r = nobody, valueRank
+// addUnheldKey draws a key that keeps others out although nobody holds the lock.
+func (p *storyPanel) addUnheldKey(t *tenure) {
+	who, name := p.client(t.key.Owner), p.say("story.key.unowned")
+	if who != nobody {
+		name = p.say("story.key", "who", t.key.Owner)
+	}
+	text, more := p.say("story.unheld", "key", name), p.ttlOf(t)
+	if p.start.Clients[0].UsesQuorum() {
+		more = p.nodeCount(t)
+	}
+	b := p.addBar(lockRow, who, t.from, t.to, unheldBar, text, name)
+	if len(more) > 0 {
+		b.texts = slices.Insert(b.texts, 0, p.say("story.with", "what", text, "more", more[0]))
+	}
+}
+
+// readLoss labels the event that has ended a tenure, unless that is its release or a fault.
+func (p *storyPanel) readLoss(t *tenure, e *trace.Event) {
+	owner, r := t.key.Owner, remark
+	working := t.hold != nil && p.working(owner, e.T) || p.working(owner, e.T) && p.working(owner, t.from)
+	if working {
+		r = effect
 	}
 	switch {
-	case e.Kind == trace.Expire:
-		p.addCause(e.T, plain, r, p.say("story.expires", "who", key.Owner), p.say("expires"))
-	case e.Kind == trace.Exec && e.Who == trace.Operator:
-		p.addCause(e.T, fault, outcomeRank, p.say("story.removed"))
-	case e.Kind == trace.Exec && p.client(e.Who) != p.client(key.Owner):
-		p.addCause(e.T, fault, outcomeRank, p.say("story.deletes", "who", e.Who, "owner", key.Owner))
+	case e.Kind == trace.Expire && (t.hold != nil || working):
+		p.addCause(e.T, plain, r, p.say("story.expires", "who", owner), p.say("expires"))
+	case e.Kind == trace.Expire && t.to-t.from >= p.brief():
+		p.addCause(e.T, plain, r, p.say("story.key.expires"), p.say("expires"))
+	case e.Kind == trace.Exec && p.client(e.Who) != nobody && p.client(e.Who) != p.client(owner):
+		p.addCause(e.T, fault, effect, p.say("story.deletes", "who", e.Who, "owner", owner))
 	default:
 		return
 	}
-	if who != nobody {
-		p.addMark(lockRow, who, e.T, flagMark, "")
+	if working {
+		p.addMark(lockRow, p.client(owner), e.T, flagMark, "")
 	}
 }
 
-// readElection says whether a new primary has the key.
+// readElection says whether a new primary has the key of the client that holds the lock.
 func (p *storyPanel) readElection(s lockState) {
-	key, t := "story.promoted.empty", plain
-	if s.holder != nil {
-		key, t = "story.promoted.key", good
+	key, holder := "story.promoted.old", ""
+	for _, h := range p.h.Holds {
+		if lastsAfter(h, s.since) {
+			holder = h.Start.Who
+		}
 	}
-	node := string(s.nodes.Primary)
-	p.addCause(s.since.T, t, outcomeRank, p.say(key, "node", node), p.say(key+".short", "node", node))
+	switch {
+	case s.key == nil:
+		key = "story.promoted.empty"
+	case s.hold != nil:
+		key = "story.promoted.key"
+	case holder != "":
+		key = "story.promoted.without"
+	}
+	args := []string{"node", string(s.nodes.Primary), "who", holder}
+	p.addCause(s.since.T, plain, effect, p.say(key, args...), p.say(key+".short", args...))
 	p.addMark(lockRow, nobody, s.since.T, stopMark, "")
 }
 
@@ -181,48 +276,4 @@ func (p *storyPanel) outageTexts(s lockState) []string {
 		return []string{p.say("story.down.saved"), p.say("story.down")}
 	}
 	return []string{p.say("story.down.no-lock"), p.say("story.down")}
-}
-
-// readCrash marks a server's crash. Servers that crash together share a label.
-func (p *storyPanel) readCrash(e *trace.Event) {
-	var together []string
-	for _, other := range p.crashes {
-		if p.client(other.Who) == nobody && max(other.T-e.T, e.T-other.T) <= p.brief() && !slices.Contains(together, other.Who) {
-			together = append(together, other.Who)
-		}
-	}
-	p.addMark(lockRow, nobody, e.T, faultMark, "")
-	if len(together) == 1 {
-		p.addCause(e.T, fault, causeRank, p.crashTexts(e)...)
-	} else if together[0] == e.Who {
-		p.addCause(e.T, fault, causeRank, p.words.Say("faults.crash-together", "who", words.List(p.words, together)), p.say("crash"))
-	}
-}
-
-// crashTexts returns the labels of a server's crash. They say so if it held a key that no replica got,
-// or that it lacks after its restart.
-func (p *storyPanel) crashTexts(e *trace.Event) []string {
-	text, replicas := p.say("member-down", "who", p.machine(e.Who)), 0
-	restart := p.next(e, func(next *trace.Event) bool {
-		return next.Who == e.Who && (next.What == trace.WhatRestart || next.Kind == trace.Heal && next.What == trace.WhatCrash)
-	})
-	for _, n := range p.start.Nodes {
-		if string(n.Follows) == e.Who && n.Role == trace.RoleReplica {
-			replicas++
-		}
-	}
-	for _, l := range p.h.Leases {
-		held := string(l.Node) == e.Who && l.Key == p.start.Clients[0].Key && l.Covers(p.events[e.Seq-1])
-		lost := p.count("story.copies-lost", replicas)
-		switch {
-		case !held || slices.ContainsFunc(p.h.Leases, func(copied *history.Lease) bool { return copied.Origin == l }):
-			continue
-		case replicas == 0 && (restart == nil || l.Covers(restart)):
-			continue
-		case replicas == 0:
-			lost = p.say("story.key-lost")
-		}
-		return []string{p.say("story.with", "what", text, "more", lost), p.say("story.with", "what", p.say("crash"), "more", lost), lost}
-	}
-	return []string{text, p.say("crash")}
 }

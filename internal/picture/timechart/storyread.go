@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/analysis/availability"
 	"lockstep/internal/analysis/history"
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
-	"lockstep/web/phrase"
-	"lockstep/web/words"
 )
 
 // lockRow is the first row of a story. Each client's row follows.
@@ -18,22 +17,36 @@ const lockRow = 0
 // A storyPanel is one run of a story. Its chart has no notes or arrows, but causes and writes.
 type storyPanel struct {
 	*Chart
-	title  string
-	end    trace.Time
-	causes []cause
-	writes []write
+	timeline availability.Timeline
+	title    string
+	end      trace.Time
+	causes   []cause
+	writes   []write
 
 	outcome []string // alternatives, longest first
 	tone    tone
 }
 
-// A cause is a label in the line above the lock.
+// A cause is a label above the lock.
 type cause struct {
-	at    trace.Time
-	tone  tone
-	rank  rank
-	texts []string // alternatives, longest first
+	at, known trace.Time // the first and the last moment that it is about
+	tone      tone
+	who       int // the client whose color it has, or nobody
+	priority  priority
+	texts     []string // alternatives, longest first
+	described string   // replaces its text in the description
 }
+
+// A priority is a cause's claim to room. Those with the lowest are dropped last.
+type priority uint8
+
+const (
+	learnersFault priority = iota
+	scenariosFault
+	effect // how the lock was lost or kept
+	detail
+	remark
+)
 
 // A write is a request that has reached the resource, with its result.
 type write struct {
@@ -44,10 +57,10 @@ type write struct {
 	harmful trace.Time // from when it is known to be part of the damage, or never
 }
 
-// readStory reads a run up to a time. afterStop says that the story's first run has stopped.
-func readStory(r *Run, say phrase.Catalog, f Frame, end trace.Time, afterStop bool) *storyPanel {
+// readPanel reads a run up to a time.
+func (s *Story) readPanel(r *Run, f Frame, end trace.Time) *storyPanel {
 	events := r.eventsUntil(end)
-	c := &Chart{frame: f, words: say, events: events, start: events[0], h: history.Read(events)}
+	c := &Chart{frame: f, words: s.Words, events: events, start: events[0], h: history.Read(events)}
 	for _, e := range events {
 		if isCrash(e) {
 			c.crashes = append(c.crashes, e)
@@ -57,7 +70,7 @@ func readStory(r *Run, say phrase.Catalog, f Frame, end trace.Time, afterStop bo
 	for i, client := range c.start.Clients {
 		c.addRow(string(client.ID), "", i)
 	}
-	p := &storyPanel{Chart: c, title: r.Title, end: end}
+	p := &storyPanel{Chart: c, timeline: availability.Read(events), title: r.Title, end: end}
 	p.readLock()
 	p.readClients()
 	p.readFaults()
@@ -67,23 +80,26 @@ func readStory(r *Run, say phrase.Catalog, f Frame, end trace.Time, afterStop bo
 		p.outcome, p.tone = []string{c.say("story.sales-stop")}, bad
 	case r.stopped():
 		p.outcome, p.tone = []string{c.say("story.stopped")}, bad
-	case r.Met && afterStop && shop.Is(c.start):
+	case r.Met && s.Runs[0].stopped() && shop.Is(c.start):
 		p.outcome, p.tone = []string{c.say("story.sales-continue")}, good
 	case r.Met && p.tone != bad:
 		p.tone = good
 	}
 	if !r.stopped() {
-		p.omitNextOrders(r.answered().T)
+		p.omitNextOrders(max(r.answered().T, s.through))
 	}
 	p.bars = slices.DeleteFunc(p.bars, func(b bar) bool { return b.style == heldBar || b.style == validBar || b.to <= f.From })
 	p.marks = slices.DeleteFunc(p.marks, func(m mark) bool { return m.at < f.From })
 	return p
 }
 
-func (p *storyPanel) addCause(at trace.Time, t tone, r rank, texts ...string) {
-	if at >= p.frame.From {
-		p.causes = append(p.causes, cause{at, t, r, texts})
+// addCause labels an instant, unless that is before the axis begins.
+func (p *storyPanel) addCause(at trace.Time, t tone, r priority, texts ...string) *cause {
+	if at < p.frame.From {
+		return new(cause)
 	}
+	p.causes = append(p.causes, cause{at: at, known: at, tone: t, who: nobody, priority: r, texts: texts})
+	return &p.causes[len(p.causes)-1]
 }
 
 // brief returns the length of a period that is too short to see.
@@ -97,23 +113,12 @@ func (p *storyPanel) named(row int, text string) string {
 	return p.say("story.named", "who", p.rows[row].id, "what", text)
 }
 
-// takeNotes turns the notes that the readers of lanes have left into causes. node names the machine
-// that those on the lock's row are about, and may be empty.
-func (p *storyPanel) takeNotes(node string) {
-	for _, n := range p.notes {
-		if n.aside || n.outcome || n.tone == plain {
-			continue
-		}
-		var texts []string
-		for _, text := range n.texts {
-			if node != "" {
-				text = p.say("story.named", "who", node, "what", text)
-			}
-			texts = append(texts, p.named(n.row, text))
-		}
-		p.addCause(n.from, fault, eventRank, texts...)
-	}
+// takeNotes removes the notes and arrows that the readers of lanes have left, and returns the notes
+// that are about faults.
+func (p *storyPanel) takeNotes() []note {
+	notes := slices.DeleteFunc(p.notes, func(n note) bool { return n.aside || n.outcome || n.tone == plain })
 	p.notes, p.arrows = nil, nil
+	return notes
 }
 
 // readClients draws the waiting, the work and the overlaps.
@@ -126,7 +131,14 @@ func (p *storyPanel) readClients() {
 		l.readAttempts(i)
 	}
 	l.readWork()
-	p.takeNotes("")
+	for _, n := range p.takeNotes() {
+		p.addCause(n.from, fault, detail, p.named(n.row, n.texts[len(n.texts)-1]))
+	}
+	for _, e := range p.events {
+		if row := p.clientRow(e.Who); e.Phase == trace.PhaseGaveUp && row >= 0 {
+			p.addCause(e.T, plain, remark, p.named(row, p.say("gives-up")))
+		}
+	}
 	p.bars = slices.DeleteFunc(p.bars, func(b bar) bool { return b.style == waitBar && b.to-b.from < p.brief() })
 	for i := range p.bars {
 		if b := &p.bars[i]; b.style == waitBar {
@@ -138,7 +150,7 @@ func (p *storyPanel) readClients() {
 	for i, s := range p.h.Sections {
 		written := p.next(s.Enter, func(e *trace.Event) bool { return e.Kind == trace.Write && e.Who == s.Enter.Who })
 		if s.End != nil && (s.End.Why == trace.WhyValidityEnded || s.End.Why == trace.WhyRenewalRefused) && written == nil {
-			p.addCause(s.End.T, plain, eventRank, p.say("stops.unwritten", "who", s.Enter.Who), p.named(p.clientRow(s.Enter.Who), p.say("stops.short")))
+			p.addCause(s.End.T, plain, detail, p.say("stops.unwritten", "who", s.Enter.Who), p.named(p.clientRow(s.Enter.Who), p.say("stops.short")))
 		}
 		for _, earlier := range p.h.Sections[:i] {
 			if o, ok := overlapOf(earlier, s); ok && o.to > p.frame.From {
@@ -158,85 +170,6 @@ func (p *storyPanel) tokenAt(row int, t trace.Time) string {
 	return ""
 }
 
-// readFaults marks the faults. Those of servers go on the lock's row.
-func (p *storyPanel) readFaults() {
-	for _, e := range p.events {
-		row := p.clientRow(e.Who)
-		switch {
-		case e.Phase == trace.PhaseGaveUp && row >= 0:
-			p.addCause(e.T, plain, valueRank, p.named(row, p.say("gives-up")))
-		case e.Why != "" || e.Kind != trace.Fault && e.Kind != trace.Heal:
-		case e.What == trace.WhatRestart, e.Kind == trace.Heal && e.What == trace.WhatCrash:
-			p.addCause(e.T, plain, eventRank, p.say("story.restarts", "who", p.machine(e.Who)))
-		case e.Kind == trace.Heal:
-			if e.What == trace.WhatPartition {
-				p.addCause(e.T, plain, eventRank, p.say("story.reconnected"))
-			}
-		case e.What == trace.WhatPartition:
-			p.readPartition(e)
-		case row >= 0:
-			p.readClientFault(e, row)
-		case isCrash(e):
-			p.readCrash(e)
-		case e.What == trace.WhatPause:
-			p.addMark(lockRow, nobody, e.T, faultMark, "")
-			p.addCause(e.T, fault, causeRank, p.say("story.named", "who", p.machine(e.Who), "what", p.words.Say("scene.paused")))
-		default:
-			p.readFault(e, lockRow, true)
-			p.takeNotes(p.machine(e.Who))
-		}
-	}
-}
-
-// machine names a client or a server as its box does.
-func (p *storyPanel) machine(id string) string {
-	if len(p.start.Nodes) == 1 && p.client(id) == nobody {
-		return p.words.Say("scene.store.redis")
-	}
-	return id
-}
-
-// readClientFault adds to a pause what the work below it would have said, or what it does to a watchdog.
-func (p *storyPanel) readClientFault(e *trace.Event, row int) {
-	p.readFault(e, row, true)
-	if isCrash(e) {
-		p.notes = nil
-		p.addCause(e.T, fault, causeRank, p.say("member-down", "who", e.Who))
-	}
-	p.takeNotes("")
-	if e.What != trace.WhatPause && e.What != trace.WhatStall {
-		return
-	}
-	b, more := &p.bars[len(p.bars)-1], p.tokenAt(row, e.T)
-	if more == "" && e.What == trace.WhatPause && p.start.Clients[b.who].Watchdog > 0 && p.working(e.Who, e.T) {
-		more = p.say("story.no-renewals")
-	}
-	if name := p.words.Say(labels.FaultKey(p.start, e.What)); more != "" {
-		b.texts = append([]string{p.say("story.with", "what", b.texts[0], "more", more), p.say("story.with", "what", name, "more", more)}, b.texts...)
-	}
-}
-
-// readPartition marks a partition on the first client that it cuts off, or else on the lock.
-func (p *storyPanel) readPartition(e *trace.Event) {
-	row, text := lockRow, p.words.Say("motion.partition")
-	var far []string
-	for _, link := range e.Links {
-		from, to, _ := trace.ParseLink(link)
-		if p.clientRow(to) >= 0 {
-			from, to = to, from
-		}
-		if r := p.clientRow(from); r >= 0 && (row == lockRow || row == r) && p.client(to) == nobody && !slices.Contains(far, p.machine(to)) {
-			row, far = r, append(far, p.machine(to))
-		}
-	}
-	texts := []string{text}
-	if who := p.rows[row].id; row != lockRow {
-		texts = []string{p.say("story.cut-off.from", "who", who, "nodes", words.List(p.words, far)), p.say("story.cut-off", "who", who)}
-	}
-	p.addMark(row, nobody, e.T, faultMark, "")
-	p.addCause(e.T, fault, eventRank, texts...)
-}
-
 // readWrites labels each write with its result, and sums up the resource, in the words of its box.
 func (p *storyPanel) readWrites() {
 	var st trace.State
@@ -247,9 +180,9 @@ func (p *storyPanel) readWrites() {
 		row := p.clientRow(e.Who)
 		if e.Kind == trace.Read && e.OK {
 			read[e.Who] = e.Value
+			p.readOutdatedRead(e)
 		} else if (e.Kind == trace.Write || e.Kind == trace.Read) && row >= 0 && e.T >= p.frame.From {
-			p.readWrite(e, &p.start.Resources[0], row, lockRow)
-			p.takeNotes("")
+			p.readTransit(e, row)
 			written, p.writes = append(written, e), append(p.writes, p.resultOf(e, &st, read[e.Who]))
 		}
 	}
@@ -281,6 +214,31 @@ func (p *storyPanel) readWrites() {
 	p.guarded = outcome.Blocked != nil && !slices.ContainsFunc(p.writes, func(w write) bool { return w.harmful != never })
 }
 
+// readOutdatedRead labels a read after which another client writes before the reader does. The
+// labels of a stock's writes say so themselves.
+func (p *storyPanel) readOutdatedRead(e *trace.Event) {
+	row := p.clientRow(e.Who)
+	other := p.next(e, func(w *trace.Event) bool { return w.Kind == trace.Write && (w.OK || w.Who == e.Who) })
+	if row < 0 || other == nil || other.Who == e.Who || p.start.Resources[0].Kind == "stock" {
+		return
+	}
+	if sent := p.h.Send(other.Msg); sent != nil && sent.Seq < e.Seq {
+		p.addCause(e.T, plain, effect, p.say("story.reads", "who", e.Who)).who = row - 1
+	}
+}
+
+// readTransit draws the time that a delayed write spends in the network, up to its client's next work.
+func (p *storyPanel) readTransit(e *trace.Event, row int) {
+	send := p.h.Send(e.Msg)
+	if send == nil || e.T.Sub(send.T) < trace.Second {
+		return
+	}
+	next := p.next(send, func(next *trace.Event) bool {
+		return next.Kind == trace.Send && next.From == e.Who && next.Purpose == trace.ToAcquire
+	})
+	p.addBar(row, row-1, send.T, min(e.T, timeOf(next)), transitBar, p.say("in-transit"), p.say("in-transit.short"))
+}
+
 // resultOf labels the request e, which is the last event in st. read is the value that its client has read.
 func (p *storyPanel) resultOf(e *trace.Event, st *trace.State, read string) write {
 	r := &st.Resources[0]
@@ -289,13 +247,8 @@ func (p *storyPanel) resultOf(e *trace.Event, st *trace.State, read string) writ
 	w := write{row: p.clientRow(e.Who), at: e.T, texts: []string{p.words.Say(receipt.Label)}, harmful: never}
 	switch {
 	case receipt.Result == labels.WriteBlocked:
-		reason := labels.BlockReason(e, r)
-		long, verb := reason.In(p.words), w.texts[0]
-		if p.words.Has(reason.Key + ".short") {
-			reason.Key += ".short"
-		}
-		w.blocked, w.texts = true, []string{"✕ " + long, "✕ " + reason.In(p.words)}
-		p.addCause(e.T, plain, causeRank, p.say("story.write-is", "who", e.Who, "what", verb), verb)
+		reason := labels.BlockReason(e, r).In(p.words)
+		w.blocked, w.texts = true, []string{p.say("story.with", "what", w.texts[0], "more", reason), w.texts[0]}
 	case r.Kind == "stock" && read != "":
 		w.texts = []string{p.words.Say("scene.sold", "from", read, "to", e.Value), p.words.Say("scene.sold.short", "from", read, "to", e.Value)}
 	}

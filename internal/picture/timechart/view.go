@@ -67,6 +67,7 @@ type canvas struct {
 	left, right unit // the ends of the axis
 	now         trace.Time
 	wide        bool        // everything is enlarged by 13/12, so the text stays legible if the page shrinks it
+	story       bool        // the picture is a story
 	boxes       []draw.Box  // of the rows
 	taken       []draw.Box  // what labels must not cover
 	lines       []draw.Box  // what labels should not cover

@@ -1,0 +1,133 @@
+package timechart
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/sim/unseen"
+)
+
+// unlabeledPauses returns a cause for each pause whose bar has no room for its text.
+func (d *canvas) unlabeledPauses(p *storyPanel) (causes []cause) {
+	for i := range d.bars {
+		if b := &d.bars[i]; b.style == pauseBar && d.textOn(b, d.clearPart(b, never)) == "" {
+			texts := []string{p.named(b.row, b.texts[max(len(b.texts)-2, 0)])}
+			causes = append(causes, cause{at: b.from, known: b.from, tone: fault, who: nobody, priority: b.priority, texts: texts})
+		}
+	}
+	return causes
+}
+
+// chooseCauses returns the text of each cause in each line, or "". It admits the causes by priority in
+// their shortest forms, and lengthens those that have room before it admits any remark. Of the
+// learner's faults, the latest comes first.
+func (d *canvas) chooseCauses(causes []cause, lines int) [][]string {
+	texts := make([][]string, lines)
+	for line := range texts {
+		texts[line] = make([]string, len(causes))
+	}
+	try := func(line []string, i int, text string) bool {
+		old := line[i]
+		if line[i] = text; d.lineUp(causes, line) == nil {
+			line[i] = old
+		}
+		return line[i] == text
+	}
+	lengthen := func(i int) { // in its own line if possible, and a remark only there
+		own := slices.IndexFunc(texts, func(line []string) bool { return line[i] != "" })
+		for _, text := range causes[i].texts {
+			if own < 0 || try(texts[own], i, text) {
+				return
+			}
+			if other := texts[len(texts)-1-own]; causes[i].priority != remark && try(other, i, text) {
+				texts[own][i] = ""
+				return
+			}
+		}
+	}
+	var order []int
+	for r := range remark + 1 {
+		for i := range causes {
+			if r == learnersFault {
+				i = len(causes) - 1 - i
+			}
+			if causes[i].priority == r {
+				order = append(order, i)
+			}
+		}
+	}
+	for _, remarks := range [...]bool{false, true} {
+		for _, i := range order {
+			for _, line := range texts {
+				if c := &causes[i]; (c.priority == remark) != remarks || try(line, i, c.texts[len(c.texts)-1]) || remarks {
+					break
+				}
+			}
+		}
+		for _, i := range order {
+			if (causes[i].priority == remark) == remarks {
+				lengthen(i)
+			}
+		}
+	}
+	return texts
+}
+
+// drawCauses writes the labels above the lock, each at its moment. The choice does not depend on the playhead.
+func (d *canvas) drawCauses(causes []cause, lines int) {
+	slices.SortStableFunc(causes, func(a, b cause) int { return cmp.Compare(a.at, b.at) })
+	top := d.boxes[lockRow].Y
+	for line, texts := range slices.Backward(d.chooseCauses(causes, lines)) { // lines pass behind the lower labels
+		y := top - unit(line+1)*lineHeight
+		for i, left := range d.lineUp(causes, texts) {
+			c := &causes[i]
+			if texts[i] == "" || c.known > d.now {
+				continue
+			}
+			class := toneStyles[c.tone].class
+			if c.tone == plain {
+				class = "finding-text"
+			}
+			if c.who != nobody {
+				class += " owned " + d.identity(c.who).Class
+			}
+			x := d.x(c.at)
+			nearest := min(max(x, left), left+TextWidth(texts[i], resultSize, true))
+			bolted := slices.ContainsFunc(d.marks, func(m mark) bool { return m.at == c.at && m.style == faultMark && m.row == lockRow })
+			if bolted && (line > 0 || nearest != x) {
+				d.Line("flag", nearest, y+7*px, x, top-9*px)
+			} else if !bolted && c.at >= d.frame.From {
+				d.Line("flag", nearest, y+7*px, x, top-2*px)
+			}
+			d.text(class+" halo", left, y, unseen.Escape(texts[i]))
+		}
+	}
+}
+
+// lineUp returns the left edges at which texts do not touch, or nil if one would leave its moment.
+func (d *canvas) lineUp(causes []cause, texts []string) []unit {
+	const gap = 12 * px
+	lefts, edge := make([]unit, len(texts)), d.area.X+4*px
+	for i, text := range texts {
+		if text != "" {
+			w := TextWidth(text, resultSize, true)
+			lefts[i] = max(d.x(causes[i].at)-w/2, edge)
+			edge = lefts[i] + w + gap
+		}
+	}
+	edge = d.area.Right() - 4*px
+	for i, text := range slices.Backward(texts) {
+		if text == "" {
+			continue
+		}
+		w, x, reach := TextWidth(text, resultSize, true), d.x(causes[i].at), gap
+		if causes[i].priority <= effect { // its line leads back
+			reach = 72 * px
+		}
+		lefts[i] = min(lefts[i], edge-w, x+reach)
+		if edge = lefts[i] - gap; lefts[i] < d.area.X || lefts[i]+w < x-reach {
+			return nil
+		}
+	}
+	return lefts
+}
