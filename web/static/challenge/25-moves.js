@@ -72,11 +72,17 @@
     restTimer = window.setTimeout(() => text.classList.toggle("no-targets", !stage.querySelector("[data-tap]")), restMillis);
   };
 
+  /** The last of several hints usually is the solution, so it appears only on request. */
+  const lastUnaskedHint = () => {
+    const count = current(".hint-asked").length;
+    return count > 1 ? count - 2 : count - 1;
+  };
+
   const showAnswer = () => {
     const { phase, shown: attempt } = stage.dataset;
     if (phase === "missed" && !misses.has(attempt)) {
       misses.add(attempt);
-      if (misses.size >= missesBeforeHint) showHint(Math.min(shownHint + 1, current(".hint-asked").length - 1));
+      if (misses.size >= missesBeforeHint) showHint(Math.max(shownHint, Math.min(shownHint + 1, lastUnaskedHint())));
     }
     for (const reply of all("[data-reply-to]")) reply.hidden = reply.dataset.replyTo !== attempt;
     for (const card of all("[data-card]")) card.classList.toggle("failed", misses.has(card.dataset.card));
