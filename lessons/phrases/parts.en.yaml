@@ -1,6 +1,10 @@
 # Parts of the course, their scores and the cheat sheet. site.part.ID names the part ID.
 site.parts: "Parts of the course"
 site.parts.numbered: "Part {n}"
+site.parts.minutes: "About {n} min"
+site.parts.hours: "About {n} h"
+site.parts.exercises: "{length}, plus code exercises ({n})"
+site.parts.elective: "Choose the topics that you need."
 site.part.locks: "Distributed locks"
 site.part.production: "Locks in production"
 site.part.patterns: "Caching, messaging and rate limits"

@@ -1,6 +1,10 @@
 # Parts of the course, their scores and the cheat sheet. site.part.ID names the part ID.
 site.parts: "Bahagian kursus"
 site.parts.numbered: "Bahagian {n}"
+site.parts.minutes: "Kira-kira {n} minit"
+site.parts.hours: "Kira-kira {n} jam"
+site.parts.exercises: "{length}, serta {n} latihan kod"
+site.parts.elective: "Pilih topik yang anda perlukan."
 site.part.locks: "Kunci teragih"
 site.part.production: "Kunci dalam produksi"
 site.part.patterns: "Cache, pemesejan dan had kadar"

@@ -1,6 +1,10 @@
 # Parts of the course, their scores and the cheat sheet. site.part.ID names the part ID.
 site.parts: "课程的各个部分"
 site.parts.numbered: "第 {n} 部分"
+site.parts.minutes: "约 {n} 分钟"
+site.parts.hours: "约 {n} 小时"
+site.parts.exercises: "{length}，另有 {n} 道编程练习"
+site.parts.elective: "专题内容，按需选学。"
 site.part.locks: "分布式锁"
 site.part.production: "生产环境中的锁"
 site.part.patterns: "缓存、消息与限流"

@@ -20,11 +20,15 @@ func (q *Question) grade(answer string) (right bool, feedback []string) {
 }
 
 // explainChoices marks the options. It returns the feedback on a single choice, or on every
-// option that was wrongly chosen or omitted.
+// option that was wrongly chosen or omitted. A first miss says nothing about the omitted ones.
 func (q *Question) explainChoices(answer string, right bool) (feedback []string) {
-	multiple := q.Kind == Multiple
+	multiple, omitted := q.Kind == Multiple, false
 	for i, k := range q.Keys {
 		chosen := strings.Contains(answer, k.Of)
+		if !chosen && q.withholdsKey() {
+			omitted = omitted || k.Right
+			continue
+		}
 		switch {
 		case chosen && k.Right:
 			q.mark(i, Correct, "both")
@@ -40,6 +44,9 @@ func (q *Question) explainChoices(answer string, right bool) (feedback []string)
 		} else if !multiple && chosen && k.Reply != "" {
 			feedback = append(feedback, k.Reply)
 		}
+	}
+	if multiple && omitted {
+		feedback = append(feedback, q.phrases.Say("course.multiple.omitted"))
 	}
 	if right && q.After != "" {
 		feedback = append(feedback, q.After)
@@ -59,9 +66,12 @@ func (q *Question) mark(option int, m Mark, chip string) {
 func (q *Question) explainOrder(answer string) (feedback []string) {
 	for i, k := range q.Keys {
 		option := int(k.Of[0] - '0')
-		if answer[i:i+1] == k.Of {
+		switch {
+		case answer[i:i+1] == k.Of:
 			q.view.Mark(option, Correct, q.phrases.Say("lesson.right"))
-		} else {
+		case q.withholdsKey():
+			q.view.Mark(option, Incorrect, q.phrases.Say("course.misplaced"))
+		default:
 			q.view.Mark(option, Incorrect, q.phrases.Say("course.belongs", "n", digit(i+1)))
 		}
 	}

@@ -12,16 +12,14 @@ import (
 const (
 	lessonPrefix = "lockstep.lesson."
 
-	keyAnswer    = ".answer."    // the submitted answer
+	keyAnswer    = ".answer."    // the latest submitted answer
+	keyFirst     = ".first."     // the first answer to a quiz
 	keyDraft     = ".draft."     // the current selection, submitted or not
 	keyFigure    = ".figure."    // the lesson's edition, the time and the number of applied events
 	keyChallenge = ".challenge." // set once solved
 	keyPlace     = ".place"      // the last heading read
 	keyDone      = ".done"       // set once all questions outside collapsible sections are answered
 )
-
-// lastLessonKey stores the slug of the last lesson read.
-const lastLessonKey = "lockstep.course"
 
 // Lesson is the state of a lesson's questions and scenes. Add them all, then call Begin.
 type Lesson struct {
@@ -32,6 +30,9 @@ type Lesson struct {
 
 	questions []*Question
 	scenes    []*Scene
+
+	revisited bool // the lesson was done before this visit
+	worked    bool // a question has been answered during it
 }
 
 // New returns a lesson without blocks.
@@ -53,11 +54,10 @@ func (l *Lesson) AddScene(s *Scene, view SceneView, figure *viewer.Figure) {
 
 // Begin restores the saved state and enables the blocks.
 func (l *Lesson) Begin() {
-	l.page.Save(lastLessonKey, l.slug)
+	l.arrive()
 	for _, q := range l.questions {
 		l.checkEdition(q)
-		q.open()
-		q.restore(q.rubric().Decode(l.load(keyAnswer, q.ID)), q.rubric().Decode(l.load(keyDraft, q.ID)))
+		l.restoreAnswer(q, q.rubric().Decode(l.load(keyDraft, q.ID)))
 	}
 	for _, s := range l.scenes {
 		for _, q := range l.questions {
@@ -79,17 +79,17 @@ func (l *Lesson) save(key, id, text string) { l.page.Save(lessonPrefix+l.slug+ke
 func (l *Lesson) Changed() {
 	for _, q := range l.questions {
 		if answer := q.rubric().Decode(l.load(keyAnswer, q.ID)); answer != q.answer && q.rubric().Valid(answer) {
-			q.open()
-			q.restore(answer, "")
+			l.restoreAnswer(q, "")
 			l.answered(q)
 		}
 	}
 	l.page.Update()
 }
 
-// Leave saves the current heading and the position of each figure.
+// Leave saves the position of each figure, and the heading that the learner has read on to. An empty
+// heading keeps the one that was saved before.
 func (l *Lesson) Leave(heading string) {
-	l.save(keyPlace, "", heading)
+	l.savePlace(heading)
 	for _, s := range l.scenes {
 		if saved := s.encodePosition(); saved != "" {
 			l.save(keyFigure, s.ID, saved)
@@ -119,9 +119,8 @@ func (l *Lesson) handleAction(q *Question, action, arg, answer string) {
 	case action == "check" && q.checked:
 		q.open()
 	case action == "check":
-		if q.check(answer) {
-			l.save(keyDraft, q.ID, q.rubric().Encode(answer))
-			l.save(keyAnswer, q.ID, q.rubric().Encode(answer))
+		if l.submit(q, answer) {
+			l.worked = true
 			l.answered(q)
 		}
 	case action == "draft":

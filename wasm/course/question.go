@@ -38,6 +38,7 @@ type Question struct {
 	phrases phrase.Catalog
 	answer  string // the last submitted answer, or ""
 	checked bool   // the feedback is showing
+	retried bool   // the answer is not known to be the first, so a miss shows the correct one
 }
 
 // Key is one entry of the answer key. [Key.Of] is the answer that it applies to: an option
@@ -52,6 +53,9 @@ func (q *Question) isPrediction() bool { return q.Scene != "" }
 
 // Answered reports whether an answer has ever been submitted.
 func (q *Question) Answered() bool { return q.answer != "" }
+
+// withholdsKey reports whether a wrong answer leaves the correct one for a second try.
+func (q *Question) withholdsKey() bool { return !q.retried && !q.isPrediction() }
 
 // open clears the feedback and enables the inputs.
 func (q *Question) open() {
@@ -81,7 +85,7 @@ func (q *Question) check(answer string) bool {
 	} else {
 		q.view.Label(q.phrases.Say("course.again"))
 	}
-	q.view.Answers(!right && (q.Kind == Number || q.Kind == Order))
+	q.view.Answers(!right && !q.withholdsKey() && (q.Kind == Number || q.Kind == Order))
 	kind, watch := q.Kind, ""
 	if q.isPrediction() {
 		kind, watch = "predict", q.phrases.Say("guide.continue")

@@ -33,12 +33,17 @@ func TestGrading(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			p := new(fakePage).open(t, "e")
-			v := p.views[tt.id]
+			v, tries := p.views[tt.id], 1
+			if strings.HasPrefix(tt.headline, "≠") { // only a second miss shows the correct answer
+				p.lesson.Do(tt.id, "check", "", tt.answer)
+				p.lesson.Do(tt.id, "check", "", tt.answer)
+				tries++
+			}
 			p.lesson.Do(tt.id, "check", "", tt.answer)
 			if v.headline != tt.headline || !slices.Equal(v.feedback, tt.why) || !maps.Equal(v.marks, tt.marks) || v.answers != tt.answers {
 				t.Errorf("got %q, %q, %v, answers %t", v.headline, v.feedback, v.marks, v.answers)
 			}
-			if v.enabled || (v.label == "Continue") != strings.HasPrefix(v.headline, "=") || (v.label == "Try again") != strings.HasPrefix(v.headline, "≠") || v.replies != 1 || v.watch != "" {
+			if v.enabled || (v.label == "Continue") != strings.HasPrefix(v.headline, "=") || (v.label == "Try again") != strings.HasPrefix(v.headline, "≠") || v.replies != tries || v.watch != "" {
 				t.Errorf("enabled %t, %q, %d replies, %q", v.enabled, v.label, v.replies, v.watch)
 			}
 			p.lesson.Do(tt.id, "check", "", tt.answer)
@@ -46,6 +51,49 @@ func TestGrading(t *testing.T) {
 				t.Errorf("tried again: %+v", v)
 			}
 		})
+	}
+}
+
+func TestAFirstMissKeepsTheAnswerForASecondTry(t *testing.T) {
+	for _, tt := range []struct {
+		id, first, second string
+		why               []string
+		marks             map[int]string
+	}{
+		{"one", "1", "0", []string{"No: GET shows it."}, map[int]string{1: "outlined ≠ your answer"}},
+		{"some", "02", "01", []string{"<b>A</b> It holds no key.", "At least one more answer is correct."},
+			map[int]string{0: "filled = your answer, correct", 2: "outlined ≠ your answer"}},
+		{"steps", "021", "012", []string{"The clock comes first."},
+			map[int]string{0: "filled = correct", 1: "outlined ≠ wrong position", 2: "outlined ≠ wrong position"}},
+		{"left", "10000", "9848", []string{"That is the TTL."}, nil},
+	} {
+		b := new(fakePage)
+		p := b.open(t, "e")
+		p.lesson.Do(tt.id, "check", "", tt.first)
+		for when, v := range map[string]*fakeQuestionView{"at once": p.views[tt.id], "after a reload": b.open(t, "e").views[tt.id]} {
+			if !slices.Equal(v.feedback, tt.why) || !maps.Equal(v.marks, tt.marks) || v.answers || v.label != "Try again" {
+				t.Errorf("%s, %s: %+v", tt.id, when, v)
+			}
+		}
+		p.lesson.Do(tt.id, "check", "", tt.first)
+		p.lesson.Do(tt.id, "check", "", tt.second)
+		if first, latest := b.storage[firstLessonPrefix+keyFirst+tt.id], b.storage[firstLessonPrefix+keyAnswer+tt.id]; first != tt.first || latest != tt.second {
+			t.Errorf("%s: saved %q as the first answer and %q as the latest", tt.id, first, latest)
+		}
+	}
+}
+
+// Earlier releases and rooms save no first answer, and have shown the correct one.
+func TestAnEarlierAnswerCountsAsTheFirst(t *testing.T) {
+	b := &fakePage{storage: map[string]string{firstLessonPrefix + ".answer.one": "1"}}
+	p := b.open(t, "e")
+	if marks := p.views["one"].marks; marks[0] != "filled = correct" {
+		t.Errorf("marks = %v", marks)
+	}
+	p.lesson.Do("one", "check", "", "1")
+	p.lesson.Do("one", "check", "", "0")
+	if got := b.storage[firstLessonPrefix+".first.one"]; got != "1" {
+		t.Errorf("the first answer is %q", got)
 	}
 }
 

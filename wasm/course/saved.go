@@ -1,11 +1,15 @@
 package course
 
-import "lockstep/web/answer"
+import (
+	"cmp"
+
+	"lockstep/web/answer"
+)
 
 // keyEdition holds the edition of the question that the saved answer and draft belong to.
 const keyEdition = ".edition."
 
-// checkEdition discards the saved answer and draft if the question has changed its
+// checkEdition discards the saved answers and draft if the question has changed its
 // meaning since they were saved.
 func (l *Lesson) checkEdition(q *Question) {
 	saved := l.load(keyEdition, q.ID)
@@ -15,8 +19,33 @@ func (l *Lesson) checkEdition(q *Question) {
 	if !q.rubric().Accepts(saved) {
 		l.save(keyAnswer, q.ID, "")
 		l.save(keyDraft, q.ID, "")
+		l.save(keyFirst, q.ID, "")
 	}
 	l.save(keyEdition, q.ID, q.Edition)
+}
+
+// restoreAnswer shows a question's saved answer and a draft. An answer that was saved without a first
+// one is a vote in a room or comes from an earlier release, and both have shown the correct answer.
+func (l *Lesson) restoreAnswer(q *Question, draft string) {
+	answer := q.rubric().Decode(l.load(keyAnswer, q.ID))
+	q.retried = q.rubric().Decode(l.load(keyFirst, q.ID)) != answer
+	q.open()
+	q.restore(answer, draft)
+}
+
+// submit grades and saves an answer. It reports whether the answer was well formed.
+func (l *Lesson) submit(q *Question, answer string) bool {
+	r, earlier := q.rubric(), q.answer
+	q.retried = q.Answered()
+	if !q.check(answer) {
+		return false
+	}
+	if !q.isPrediction() && !r.Valid(r.Decode(l.load(keyFirst, q.ID))) {
+		l.save(keyFirst, q.ID, r.Encode(cmp.Or(earlier, answer)))
+	}
+	l.save(keyDraft, q.ID, r.Encode(answer))
+	l.save(keyAnswer, q.ID, r.Encode(answer))
+	return true
 }
 
 // rubric returns the question in the form that package answer grades.

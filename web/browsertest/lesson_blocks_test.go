@@ -98,6 +98,14 @@ func testQuestionInput(t *testing.T, f *frontend) {
 			device.choose(b, "#some [value='0']")
 			device.choose(b, "#some [value='2']")
 			check("some")
+			b.waitFeedback("some", "At least one more answer is correct.")
+			if b.count("#some .option-true") != 1 {
+				t.Error("a first miss has marked the option that was left out")
+			}
+			check("some") // try again
+			b.wait("document.querySelector('#some [data-part=reply]').textContent === ''")
+			b.waitPaint()
+			b.dispatchClick("#some [data-do=check]") // a press so soon would be a double click
 			b.waitFeedback("some", "✗ Not quite")
 			if got := b.feedback("some"); !strings.Contains(got, "n2 It is another.") || !strings.Contains(got, "A That is a client.") || strings.Contains(got, "It is one.") {
 				t.Errorf("feedback = %q, want explanations for only the missed and the wrong option", got)
@@ -142,6 +150,13 @@ func testQuestionInput(t *testing.T, f *frontend) {
 			if !eval[bool](b, "document.activeElement.matches('#left [data-do=check]')") {
 				t.Error("after checking, the focus did not move from the disabled field to its button")
 			}
+			if b.exists("#left details:not([hidden])") {
+				t.Error("a first miss offers the answer")
+			}
+			b.dispatchClick("#left [data-do=check]") // try again
+			b.wait("document.querySelector('#left input:enabled')")
+			b.dispatchClick("#left [data-do=check]")
+			b.waitFeedback("left", "✗ Incorrect.")
 			if !b.exists("#left details:not([hidden])") || b.exists("#some details:not([hidden])") {
 				t.Error("the answer disclosure should appear only where the correct answer is not marked")
 			}

@@ -46,7 +46,10 @@ func TestPagesAgreeOnTheNextStep(t *testing.T) {
 		{"the overview", overviewSlug, []string{read}, round(0), "Play: Break the shop"},
 		{"the overview and a round", overviewSlug, []string{read, allRounds[0], allRounds[1]}, round(2), "Play: Break the shop"},
 		{"only the rounds", "", allRounds, "lesson/" + overviewSlug, "Start the course"},
-		{"both", overviewSlug, append([]string{read}, allRounds...), "lesson/" + first, "Continue with lesson 1"},
+		{"both", overviewSlug, append([]string{read}, allRounds...), "lesson/how-long", "Continue with lesson 4"},
+		{"the overview and lesson 1", first, []string{read, first + ".done"}, "lesson/" + second, "Continue with lesson 2"},
+		{"the overview and lesson 4", "", []string{read, "how-long.done"}, "lesson/the-watchdog", "Continue with lesson 5"},
+		{"all but what the overview covers", "check-up", append([]string{read}, allLessons[3:]...), "lesson/" + first, "Continue with lesson 1"},
 		{"a lesson without the introduction", first, []string{first + ".done"}, "lesson/" + second, "Continue with lesson 2"},
 		{"a gap", "", []string{first + ".done", "releasing-safely.done"}, "lesson/" + second, "Continue with lesson 2"},
 		{"part of a later lesson", "fencing", []string{"fencing.place"}, "lesson/fencing#here", "Continue with lesson"},
@@ -90,4 +93,23 @@ func TestTheOverviewEndsWithTheNextStep(t *testing.T) {
 	b.wait(done)
 	setProgress(b, overviewSlug, []string{"why-a-distributed-lock.done"})
 	b.waitForText(".lesson-next", "Lesson 2")
+}
+
+func TestALookElsewhereKeepsTheLessonLeftPartWay(t *testing.T) {
+	t.Parallel()
+	address := serve(t).address + "en/"
+	b := open(t, address+"lesson/fencing", laptop)
+	b.wait(`localStorage["lockstep.course"]`)
+	eval[bool](b, `document.getElementById("atomic").scrollIntoView({behavior: "instant"}), true`)
+	for _, page := range []string{overviewSlug, "check-up#questions", "fencing"} {
+		b.navigate(address + "lesson/" + page)
+		b.wait(`document.querySelector(".player[data-mode]")`)
+	}
+	b.navigate(address)
+	if got := eval[string](b, nextStepJS); got != "lesson/fencing#atomic" {
+		t.Errorf("the next step is %s", got)
+	}
+	if eval[bool](b, `"lockstep.lesson.check-up.place" in localStorage`) {
+		t.Error("following a link to a section has begun its lesson")
+	}
 }

@@ -5,9 +5,14 @@
   const { lockstep } = globalThis;
   const { figures } = lockstep;
 
-  // The heading that is being read in a lesson.
-  const reading = () => [...document.querySelectorAll("main.lesson h2[id]:not(.deeper:not([open]) *)")]
-    .filter((heading) => heading.getBoundingClientRect().top < innerHeight / 3).at(-1)?.id ?? "";
+  // The heading that a lesson's reader has read on to. Following a link to a section is not reading on.
+  const reading = () => {
+    const headings = [...document.querySelectorAll("main.lesson h2[id]:not(.deeper:not([open]) *)")];
+    const above = (y) => headings.findLast((heading) => heading.getBoundingClientRect().top <= y);
+    const linked = above(document.querySelector("main.lesson :target")?.getBoundingClientRect().top ?? -Infinity);
+    const current = above(innerHeight / 3);
+    return current && (!linked || headings.indexOf(current) > headings.indexOf(linked)) ? current.id : "";
+  };
 
   const on = (type, f, options) => document.addEventListener(type, f, options);
   const within = (target) => target?.closest?.("figure.player");

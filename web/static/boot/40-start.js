@@ -10,7 +10,11 @@
     (document.getElementById("phrases")?.content.textContent ?? "")
       .split("\n").map((line) => line.trim().split("\t")),
   );
+  // A quiz is disabled until the viewer starts, and gives the reason beside its button.
+  const quizNotes = [...document.querySelectorAll("[data-block=quiz] [data-do=check]")].map((button) =>
+    button.parentElement.appendChild(Object.assign(document.createElement("span"), { className: "quiz-status" })));
   const say = (key, english) => {
+    for (const note of quizNotes) note.textContent = phrases.get(key === "status.no-wasm" ? "course.no-wasm" : key) ?? english;
     for (const figure of figures) {
       const status = figure.querySelector("[data-part=status]");
       figure.toggleAttribute("data-failed", key !== "figure.loading");

@@ -9,7 +9,7 @@
   // An answer, its unchecked draft and its edition only make sense together, so they share
   // the answer's register, separated by tabs.
   const question = /^(lockstep\.lesson\..+)\.(?:answer|draft|edition)\.([^.]+)$/;
-  const simple = /^lockstep\.(course|code|lesson\..+\.(done|review|place|(challenge|hints|attempt|way)\.[^.]+))$/;
+  const simple = /^lockstep\.(course|code|lesson\..+\.(done|review|place|(challenge|hints|attempt|way|first)\.[^.]+))$/;
 
   /** @param {string} key */
   const isDraft = (key) => key.startsWith("lockstep.draft.") && !key.endsWith(".run");

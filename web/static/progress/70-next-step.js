@@ -3,6 +3,8 @@
 //   1. The page that they left part-way.
 //   2. Until they begin a numbered lesson, the overview and then the rounds.
 //   3. The first unfinished lesson after the one that they completed last, or else the first of all.
+//
+// A reader of the overview gets the lessons that it covers last, unless they have begun one of those.
 (() => {
   "use strict";
 
@@ -13,6 +15,8 @@
   const firstUnsolved = (step) => step.challenges?.find((id) => saved(step, `challenge.${id}`) === null);
   /** @param {CourseStep} step */
   const isDone = (step) => step.challenges ? !firstUnsolved(step) : saved(step, "done") !== null;
+  /** @param {CourseStep} step */
+  const isBegun = (step) => isDone(step) || Boolean(saved(step, "place"));
 
   /** @type {(course: CourseSteps, left?: string) => CourseStep} */
   function choose({ introduction = [], lessons = [], end }, left) {
@@ -21,9 +25,12 @@
     const steps = [...introduction, ...lessons];
     const last = steps.find(({ slug }) => slug === get("lockstep.course"));
     if (last && isOpen(last) && saved(last, "place")) return last;
-    if (!lessons.some((lesson) => isDone(lesson) || saved(lesson, "place"))) return steps.find(isOpen) ?? end;
+    const hasReadOverview = introduction.some((step) => !step.challenges && !isOpen(step));
+    const skips = hasReadOverview && !lessons.some((lesson) => lesson.covered && isBegun(lesson));
+    const before = lessons.some(isBegun) ? [] : introduction;
     const following = last && isDone(last) ? lessons.slice(lessons.indexOf(last) + 1) : [];
-    return following.find(isOpen) ?? lessons.find(isOpen) ?? end;
+    const candidates = [...before, ...following, ...lessons].filter(isOpen);
+    return candidates.find((step) => !(skips && step.covered)) ?? candidates[0] ?? end;
   }
 
   lockstepProgress.steps = {

@@ -7,7 +7,7 @@
   const api = new URL("classwork/", new URL(document.currentScript?.dataset.page ?? "", location.href));
   const membershipsKey = "lockstep.classes";
   const proofPrefix = "lockstep.class.proof.";
-  const reportedKey = /^lockstep\.lesson\..+\.(done|(answer|edition|vote|challenge)\.[^.]+)$/;
+  const reportedKey = /^lockstep\.lesson\..+\.(done|(answer|first|edition|vote|challenge)\.[^.]+)$/;
   const checkInterval = 2000;
   const retryInterval = 15_000;
   const unknownInterval = 60_000;
@@ -181,7 +181,7 @@
 
   const check = () => pending === 0 && list().length > 0 && enqueue(() => reportAll(false));
   setInterval(check, checkInterval);
-  addEventListener("click", () => setTimeout(check)); // before a second try replaces the first answer
+  addEventListener("click", () => setTimeout(check)); // an answer reaches the class at once
   addEventListener("online", () => retryAt.clear());
   check();
 })();

@@ -104,6 +104,17 @@ func TestTallyCountsOnlyLatestGrades(t *testing.T) {
 	}
 }
 
+func TestTheFirstAnswerCountsAfterASecondTry(t *testing.T) {
+	o := NewOutline([]*lesson.Lesson{testLesson("l")})
+	for first, want := range map[string]string{"b": "b", "": "a", "removed-option": "a"} {
+		r := new(Record)
+		r.Report(o, map[string]string{"lockstep.lesson.l.answer.one": "a", "lockstep.lesson.l.first.one": first})
+		if got := r.Answers["l/one"].Saved; got != want {
+			t.Errorf("with the first answer %q, the class has %q, want %q", first, got, want)
+		}
+	}
+}
+
 func TestVoteCanChangeOnlyWithinItsRound(t *testing.T) {
 	o := NewOutline([]*lesson.Lesson{testLesson("l")})
 	report := func(r *Record, answer, vote string) {

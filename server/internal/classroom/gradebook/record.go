@@ -63,13 +63,16 @@ type Offer struct {
 
 // Report merges a browser's saved progress, keyed as in its localStorage. It takes only
 // what the outline has, and never removes anything. The first answer to a question
-// stays, because the lesson then shows the correct one.
+// stays, because the lesson then explains it.
 func (r *Record) Report(o *Outline, saved map[string]string) {
 	get := func(l *Lesson, suffix string) string { return saved[savedPrefix+l.Slug+suffix] }
 	for _, q := range slices.Concat(o.Questions, o.retired) {
-		text := get(q.Lesson, ".answer."+q.ID)
-		if answer, _ := q.Grade(text, get(q.Lesson, ".edition."+q.ID)); answer != "" && len(text) <= maxAnswerBytes {
-			r.addAnswer(q, text, roundOf(get(q.Lesson, ".vote."+q.ID), text))
+		for _, key := range []string{".first.", ".answer."} { // predictions, votes and earlier releases have only the second
+			text := get(q.Lesson, key+q.ID)
+			if answer, _ := q.Grade(text, get(q.Lesson, ".edition."+q.ID)); answer != "" && len(text) <= maxAnswerBytes {
+				r.addAnswer(q, text, roundOf(get(q.Lesson, ".vote."+q.ID), text))
+				break
+			}
 		}
 	}
 	for _, l := range o.LessonsFor(r) {

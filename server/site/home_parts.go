@@ -1,0 +1,38 @@
+package site
+
+import (
+	"strconv"
+
+	"lockstep/server/lesson"
+)
+
+// PartLength returns the time that a part's lessons take, and the number of code exercises besides.
+func (v *view) PartLength(p coursePart) string {
+	minutes, exercises := 0, 0
+	for _, e := range p.Lessons {
+		minutes, exercises = minutes+e.Minutes, exercises+e.Exercises
+	}
+	length := v.Say("site.parts.minutes", "n", strconv.Itoa(minutes))
+	if minutes >= 60 {
+		halfHours := (minutes + 15) / 30
+		length = v.Say("site.parts.hours", "n", strconv.FormatFloat(float64(halfHours)/2, 'f', -1, 64))
+	}
+	if exercises > 0 {
+		return v.Say("site.parts.exercises", "length", length, "n", strconv.Itoa(exercises))
+	}
+	return length
+}
+
+// IsElective reports whether the part's lessons are topics to choose from, as in every built-in part
+// after the first.
+func (p coursePart) IsElective() bool { return p.Number != "" && p.ID != lesson.LocksPart }
+
+// countExercises returns the number of a lesson's code exercises outside its folds.
+func countExercises(l *lesson.Lesson) (n int) {
+	for _, b := range l.Blocks {
+		if _, ok := b.Part.(*lesson.Exercise); ok && !b.Folded {
+			n++
+		}
+	}
+	return n
+}
