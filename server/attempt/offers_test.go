@@ -133,6 +133,7 @@ func TestEachRoundHasOneWinningTap(t *testing.T) {
 
 func TestChallengesAreSolvedWithWhatTheyOffer(t *testing.T) {
 	l := newLearner(t)
+	breaks, wonAtSecond := 0, 0
 	for _, x := range l.lessonChallenges() {
 		first := slices.IndexFunc(x.Moments, func(m lesson.Moment) bool { return l.solvesByTaps(x, &x.Run, m.At) })
 		solved := first >= 0 || l.solvesBySliders(x, x.Run, 0)
@@ -145,5 +146,13 @@ func TestChallengesAreSolvedWithWhatTheyOffer(t *testing.T) {
 		if x.Kind == lesson.ChallengeBreak && first == 0 && len(x.Moments) > 1 {
 			t.Errorf("%s/%s asks for a moment, but the first one wins", x.Slug, x.ID)
 		}
+		if x.Kind == lesson.ChallengeBreak && len(x.Moments) > 1 {
+			if breaks++; first == 1 {
+				wonAtSecond++
+			}
+		}
+	}
+	if 3*wonAtSecond > 2*breaks {
+		t.Errorf("pressing Later once wins %d of %d breaks", wonAtSecond, breaks)
 	}
 }

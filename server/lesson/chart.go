@@ -83,7 +83,8 @@ func (c *compiler) fitFrame(f *figure) {
 	if len(f.compared) > 0 {
 		add(f.compared)
 	}
-	for _, stop := range s.Stops {
+	stops := s.pictureStops()
+	for _, stop := range stops {
 		runs.Stops = append(runs.Stops, stop.At)
 	}
 	if x := s.Control; x != nil {
@@ -117,8 +118,8 @@ func (c *compiler) fitFrame(f *figure) {
 			}
 		}
 	}
-	if n := len(s.Stops); n > 0 && s.Stops[n-1].At > s.Start && !c.predictsAfter(s, s.Stops[n-1].At) {
-		if s.frame.Last = s.Stops[n-1].At; s.Control == nil {
+	if n := len(stops); n > 0 && stops[n-1].At > s.Start && !c.predictsAfter(s, stops[n-1].At) {
+		if s.frame.Last = stops[n-1].At; s.Control == nil {
 			runs.Until = s.frame.Last
 		}
 	}

@@ -58,7 +58,7 @@ func (c *compiler) renderFigure(w util.BufWriter, _ []byte, n ast.Node, entering
 	}
 	return ast.WalkContinue, figureHTML.Execute(w, figureView{
 		Scene: f.scene, Sources: f.sources, Frame: draw(f.scene.ComparedWith(f.compared), f.events, c.phrases), phrases: c.phrases,
-		Column: f.beside, Guide: f.scene.Guided(), ControlHTML: control,
+		Column: f.beside, Guide: f.scene.Guided(), ControlHTML: control, ChartStill: f.drawChart(c.phrases),
 		Autoplay: f.scene.Guided() && c.lesson.Slug == overview.Slug,
 		Untimed:  !timeMatters(f.scene, f.events),
 		Editable: !c.options.NoPrograms && len(f.events) > 0 && f.events[0].HasTraffic(),
@@ -75,9 +75,10 @@ type figureView struct {
 	phrases phrase.Catalog
 
 	ControlHTML template.HTML
-	Editable    bool // show a link to the editor
-	Untimed     bool // a phone leaves out the clock
-	Autoplay    bool // it plays by itself, and has "Pause" in place of the clock and the details
+	ChartStill  template.HTML // the chart on which the scene ends, if any
+	Editable    bool          // show a link to the editor
+	Untimed     bool          // a phone leaves out the clock
+	Autoplay    bool          // it plays by itself, and has "Pause" in place of the clock and the details
 }
 
 // Say returns the phrase for key, with its placeholders filled from name-value pairs.

@@ -30,7 +30,7 @@ func (c *compiler) listSteps(f *figure) lecture.Figure {
 			steps = append(steps, lecture.Step{Kind: lecture.Cure, Label: flip.Label, At: last.At})
 		}
 	}
-	return lecture.Figure{Telling: s.telling(), Steps: steps}
+	return lecture.Figure{Telling: s.telling(), Steps: steps, ChartAt: s.chartTime()}
 }
 
 // stopsOf returns a scene's stops or Redlock's steps. The last stop may be at [pacing.EndOfRun].

@@ -127,6 +127,10 @@ func (p *Predict) markRightAnswer(at location, f *figure) error {
 	if end := f.end(); p.At > end {
 		return at.errorf("the prediction is at %v, but its scene ends at %v", trace.Duration(p.At), trace.Duration(end))
 	}
+	chart := p.Scene.chartTime()
+	if chart > 0 && p.At >= chart-1 {
+		return at.errorf("the scene's chart would give the answer away; add a stop after %v that shows it", trace.Duration(p.At))
+	}
 	right, otherwise := 0, -1
 	for i := range p.Answers {
 		a := &p.Answers[i]
@@ -144,6 +148,9 @@ func (p *Predict) markRightAnswer(at location, f *figure) error {
 			right++
 			p.decided = p.firstProof(a.when, f.events)
 		}
+	}
+	if p.decided == 0 && chart > 0 { // the last picture shows the result, and the chart explains it
+		p.decided = chart - 1
 	}
 	switch {
 	case right == 0 && otherwise < 0:
@@ -165,7 +172,7 @@ func (p *Predict) firstProof(right *goal.Goal, events []trace.Event) trace.Time 
 	if metAt(p.At) {
 		return 0
 	}
-	for _, stop := range p.Scene.Stops {
+	for _, stop := range p.Scene.pictureStops() {
 		if stop.At > p.At && metAt(stop.At) {
 			return stop.At
 		}

@@ -38,6 +38,7 @@ type Scene struct {
 	at      location
 	stopsAt []strictyaml.Value // the YAML value of each element of Stops, for error positions
 
+	chart     *chartStep // nil unless the last of Stops shows the time chart
 	frame     timechart.Frame
 	rolesAt   strictyaml.Value
 	controlAt strictyaml.Value
@@ -119,7 +120,8 @@ func (c *compiler) compileScene(doc *ast.Document, n ast.Node, at location, text
 	if end := events[len(events)-1].T; s.Start > end {
 		c.report(at.errorf("the scene starts at %v, but its run ends at %v", trace.Duration(s.Start), trace.Duration(end)))
 	}
-	for i, stop := range s.Stops {
+	c.report(f.checkChartStep())
+	for i, stop := range s.pictureStops() {
 		if end := f.end(); stop.At > end {
 			c.report(s.stopsAt[i].Errorf("the stop is at %v, but the scene ends at %v; use that time or an earlier one", trace.Duration(stop.At), trace.Duration(end)))
 		}
@@ -189,10 +191,14 @@ func (c *compiler) readScene(at location, text []byte) (*Scene, error) {
 		"stops": func(v strictyaml.Value) error {
 			return v.Each("["+exampleStop+"]", func(v strictyaml.Value) error { return c.readStop(s, v) })
 		},
+		"chart": func(v strictyaml.Value) error { return c.readChartStep(s, v) },
 		"steps": func(v strictyaml.Value) error { return v.Each("[ask, count, [work, let-go]]", s.readStep) },
 	}, "scenario", "title")
 	if err == nil && s.Until != 0 && s.Until < s.Start {
 		err = at.errorf("the scene ends at %v, before its start at %v", trace.Duration(s.Until), trace.Duration(s.Start))
+	}
+	if err == nil {
+		err = s.addChartStep()
 	}
 	if err == nil && s.ID == "" {
 		s.ID = "scene-" + strconv.Itoa(len(c.figures)+1)

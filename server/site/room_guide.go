@@ -20,6 +20,7 @@ type roomGuide struct {
 	Stops     []lesson.Stop
 	Telling   string       // the kind of caption; see FigureState in web/static/bridge.js
 	Waypoints []trace.Time // the times of its stops
+	ChartAt   trace.Time   // see lecture.Figure
 	Title     string       // the lesson's title
 	Address   string       // the scene's URL in the lesson
 
@@ -49,7 +50,7 @@ func (b *roomViewBuilder) addGuide(ctx context.Context, v *roomRequest, page *vi
 	figure := l.Slides.Figures[authored.ID]
 	page.Room.Guide = &roomGuide{
 		Detail: authored.Detail, Chart: authored.ChartFrame(), Compare: authored.Compare, Stops: authored.Stops,
-		Telling: authoredTellings[figure.Telling], Waypoints: figure.Times(),
+		Telling: authoredTellings[figure.Telling], Waypoints: figure.Times(), ChartAt: figure.ChartAt,
 		Title: l.Title, Address: page.Root + v.lang + "/lesson/" + l.Slug + "#" + authored.ID,
 	}
 	if page.Room.Guide.Control, err = l.ControlHTML(authored, page.Root+v.lang+"/", page.phrases); err != nil {

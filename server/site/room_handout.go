@@ -17,7 +17,7 @@ import (
 // printedFigure is a figure's page in the handout.
 type printedFigure struct {
 	Picture  template.HTML // at its last stop
-	Story    template.HTML // empty if the run has none
+	Story    template.HTML // its time chart if it ends on that, or else its story; can be empty
 	Captions []template.HTML
 }
 
@@ -29,9 +29,9 @@ func (b *roomViewBuilder) printFigure(ctx context.Context, l *lesson.Lesson, s *
 	if s, err = withComparison(ctx, b.runs, s); err != nil {
 		return nil, err
 	}
-	last := *s
+	last, charted := *s, l.Slides.Figures[s.ID].ChartAt > 0
 	if n := len(s.Stops); n > 0 {
-		last.Start, last.Stops = s.Opening(), s.Stops[n-1:] // the earlier ones need not be drawn
+		last.Start, last.Stops = s.Opening(), s.Stops[max(n-2, 0):] // the earlier ones need not be drawn
 	}
 	last.ID = "print-" + l.Slug + "-" + s.ID // keeps the picture's ids apart from the page's
 	pictures := l.Waypoints(&last, played.Events, say)
@@ -39,7 +39,12 @@ func (b *roomViewBuilder) printFigure(ctx context.Context, l *lesson.Lesson, s *
 	if len(s.Stops) > 0 && final.At < 0 { // its only stop is its start
 		final = pictures[0]
 	}
-	page := &printedFigure{Picture: template.HTML(final.Wide), Story: printStory(&last, because.Pointers(played.Events), say)}
+	page := &printedFigure{Picture: template.HTML(final.Wide)}
+	if charted {
+		page.Picture, page.Story = template.HTML(pictures[len(pictures)-2].Wide), template.HTML(final.Narrow)
+	} else {
+		page.Story = printStory(&last, because.Pointers(played.Events), say)
+	}
 	for _, step := range l.Slides.Figures[s.ID].Steps {
 		if step.Caption != "" {
 			page.Captions = append(page.Captions, step.Caption)

@@ -22,8 +22,13 @@ func (s *Scene) CaptionSpan() (after trace.Time, ok bool) {
 	if t, animating := s.figure.Player().Destination(); animating {
 		s.jump(t)
 	}
-	if passed := s.guide.waypoints.passed(s.position()); passed > 1 {
-		return s.guide.waypoints[passed-2], true
+	points := s.guide.waypoints
+	passed := points.passed(s.position())
+	if passed > 1 && points[passed-1]-points[passed-2] == 1 { // a chart is about the outcome just before it
+		passed--
+	}
+	if passed > 1 {
+		return points[passed-2], true
 	}
 	return -1, true
 }

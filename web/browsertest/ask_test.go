@@ -39,11 +39,11 @@ func TestAskExplainsALessonScene(t *testing.T) {
 	scene := figure{b, "too-short"}
 	scene.waitMode("paused")
 	scene.click("continue")
-	b.waitForText("#too-short .guide-step", "2/5")
+	b.waitForText("#too-short .guide-step", "2/6")
 	b.clickOn("#too-short .ask-scene")
 	b.waitForText("#ask-answer", "A’s key exists")
 	b.waitPaint()
-	b.waitForText("#too-short .guide-step", "2/5") // asking does not move the playhead
+	b.waitForText("#too-short .guide-step", "2/6") // asking does not move the playhead
 	if text := b.texts(".ask-panel")[0]; strings.Contains(text, "charge") || strings.Contains(text, "expires") {
 		t.Errorf("the answer reveals what comes next: %s", text)
 	}
@@ -51,7 +51,7 @@ func TestAskExplainsALessonScene(t *testing.T) {
 	b.answerPredictions()
 	eval[bool](b, `document.querySelector("#too-short [data-do=continue]").focus() ?? true`)
 	b.press(kb.End)
-	b.waitForText("#too-short .guide-step", "5/5")
+	b.waitForText("#too-short .guide-step", "6/6")
 	b.submitQuestion("why did this happen")
 	b.waitForText("#ask-status", "charged again")
 	b.selectCause("key expires")

@@ -26,6 +26,7 @@ func TestLosingTapsSayWhy(t *testing.T) {
 	// The last picture shows B with the lock, so the reply says when B did not have it.
 	g = openAt("redisson/outlast-the-watchdog")
 	g.nextMoment(mouse)
+	g.nextMoment(mouse)
 	g.clickOn(offeredTap("client:B"))
 	g.skipTo("missed")
 	g.waitForText(reply, "paused before it acquired the lock")

@@ -42,11 +42,12 @@ func (b *tab) waitPhase(phase string) {
 	b.wait(`document.querySelector("#stage")?.dataset.phase === "` + phase + `"`)
 }
 
-// nextMoment goes from a challenge's first moment to its second.
+// nextMoment goes to a challenge's next moment.
 func (b *tab) nextMoment(device inputDevice) {
 	b.t.Helper()
+	next := eval[string](b, `String(Math.max(Number(document.querySelector("#stage").dataset.moment ?? 0), 0) + 1)`)
 	device.activate(b, "[data-do=moment][data-arg=on]")
-	b.wait(`(({moment, mode}) => moment === "1" && mode !== "playing")(document.querySelector("#stage").dataset)`)
+	b.wait(`(({moment, mode}) => moment === "` + next + `" && mode !== "playing")(document.querySelector("#stage").dataset)`)
 }
 
 // skipTo presses Result until an attempt has reached its answer, which must be in the given phase.

@@ -43,6 +43,7 @@ func TestChallengeWinIsVisible(t *testing.T) {
 		}},
 		{"locks-and-idempotency/charge-twice", ".damaged", func(g stage) {
 			g.nextMoment(mouse)
+			g.nextMoment(mouse)
 			g.clickOn(offeredTap("msg:A/1/write>invoice-42"))
 		}},
 		{"releasing-safely/sell-twice", ".damaged", func(g stage) { // with the tools

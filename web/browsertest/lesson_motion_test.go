@@ -58,7 +58,10 @@ func TestCaptionAndMarkWaitForTheirEvent(t *testing.T) {
 
 	// A second Continue finishes the step, although no time passes.
 	g.clickOn(".marked [data-do=watch]")
-	g.click("previous")
+	for _, step := range []string{"7/7", "6/7"} { // back from the chart
+		g.waitForText("#paused .guide-step", step)
+		g.click("previous")
+	}
 	g.setTimeRate(0)
 	g.click("continue")
 	g.waitMode("playing")

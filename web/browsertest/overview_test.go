@@ -38,7 +38,7 @@ func TestOverviewPlaysForAReaderWhoScrolls(t *testing.T) {
 	if eval[float64](b, "scrollY") != top || b.exists(":focus") {
 		t.Error("the figure has scrolled the page or taken the focus")
 	}
-	b.waitForText("#slow-work .guide-step", "1/4")
+	b.waitForText("#slow-work .guide-step", "1/5")
 
 	// A step is suspended out of view, and by Pause. Continue then returns to stepping.
 	g := figure{b, "lost-key"}

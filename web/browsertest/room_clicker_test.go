@@ -20,7 +20,7 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	projector.wait(followingJS)
 	viewer := c.join(t, "en", screen{width: 390, height: 700, touch: true, reducedMotion: true})
 	captions := c.presenter.texts(".room-caption > [data-at]")
-	clocks := []string{"0.000 s", "0.010 s", "0.060 s", "1.230 s", "1.270 s", "3.010 s", "3.510 s", "5.008 s"}
+	clocks := []string{"0.000 s", "0.010 s", "0.060 s", "1.230 s", "1.270 s", "3.010 s", "3.510 s", "5.008 s", "5.008 s"} // the last is its chart
 	if len(captions) != len(clocks) {
 		t.Fatalf("captions = %q, want %d", captions, len(clocks))
 	}

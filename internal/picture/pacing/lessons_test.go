@@ -102,7 +102,11 @@ func TestOverviewGetsToThePoint(t *testing.T) {
 			}
 			took := autoplay(t, s, authored(events))
 			t.Logf("%s, %s: %d ms", lang, s.ID, took.Milliseconds())
-			if took > 20*wall.Second || len(s.Stops) > 5 {
+			pictures := len(s.Stops)
+			if l.Slides.Figures[s.ID].ChartAt > 0 { // it follows the outcome
+				pictures--
+			}
+			if took > 20*wall.Second || pictures > 5 {
 				t.Errorf("%s, %s: want the outcome within 20 s and five stops", lang, s.ID)
 			}
 			times = append(times, took)

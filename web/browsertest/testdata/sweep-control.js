@@ -53,7 +53,7 @@ async (figure) => {
     if (slider && slider.offsetWidth < root.clientWidth - 1) problems.add("the slider does not take the full width");
   };
 
-  // A slider opens the lanes by itself. Switches show the animated picture until Lanes is pressed.
+  // A slider opens the lanes by itself. Switches show the animated picture until Time chart is pressed.
   const lanes = figure.querySelector(".show-lanes");
   if (lanes && !slider) {
     for (const position of [0, root.positions.length - 1]) {

@@ -8,6 +8,9 @@
   const [startShare, leaveShare, keepShare] = [0.9, 0.8, 0.5];
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
+  /** How much longer a figure rests on its time chart than its caption needs, in milliseconds. */
+  const chartMillis = 3000;
+
   /** How many times faster than usual the rests pass. A test sets data-reading-rate on the root. */
   const readingRate = () => Number(document.documentElement.dataset.readingRate ?? 1);
 
@@ -157,8 +160,9 @@
       this.muteCaptions(this.button !== null);
       if (this.held) this.send("resume");
       this.held = false;
+      const rest = Number(this.figure.dataset.rest) + (this.atLastStop && this.part(".chart-still") ? chartMillis : 0);
       if (this.underway) this.cancelRest();
-      else this.timer ||= window.setTimeout(() => this.advance(), Number(this.figure.dataset.rest) / readingRate());
+      else this.timer ||= window.setTimeout(() => this.advance(), rest / readingRate());
     }
 
     advance() {

@@ -30,6 +30,7 @@ import "./demo.js";
 import "./task.js";
 import "./saved-answers.js";
 import "./guide.js";
+import "./chart.js";
 import "./ballot.js";
 import "./slides.js";
 import "./what-if.js";

@@ -9,6 +9,7 @@ import (
 type Figure struct {
 	Telling pacing.Telling
 	Steps   []Step
+	ChartAt trace.Time // the time of the stop that shows its time chart; 0 if it has none
 }
 
 // Times returns the time of each stop, or of each of Redlock's steps.

@@ -1,0 +1,85 @@
+package lesson
+
+import (
+	"html/template"
+
+	"lockstep/internal/picture/depiction"
+	"lockstep/sim/strictyaml"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+	"lockstep/web/scene"
+)
+
+// chartStep is the step in which a scene goes on from its machines to its time chart.
+//
+// It is a stop one microsecond after the author's last. A time therefore identifies it, like every
+// other step, in a room's playhead and in a reader's saved position.
+type chartStep struct {
+	Stop
+	at strictyaml.Value
+}
+
+func (c *compiler) readChartStep(s *Scene, v strictyaml.Value) error {
+	s.chart = &chartStep{at: v}
+	return c.inline(&s.chart.Say)(v)
+}
+
+// addChartStep appends the chart's stop, once all of the scene's keys have been read.
+func (s *Scene) addChartStep() error {
+	if s.chart == nil {
+		return nil
+	}
+	if len(s.Stops) == 0 {
+		return s.chart.at.Errorf("the chart follows the scene's last stop; add stops, such as [%s]", exampleStop)
+	}
+	last := s.Stops[len(s.Stops)-1].At
+	s.chart.At = last + 1
+	s.Stops = append(s.Stops, s.chart.Stop)
+	if s.Until != 0 && s.Until == last {
+		s.Until = s.chart.At
+	}
+	return nil
+}
+
+// pictureStops returns the stops at which the scene shows its machines.
+func (s *Scene) pictureStops() []Stop {
+	if s.chart != nil {
+		return s.Stops[:len(s.Stops)-1]
+	}
+	return s.Stops
+}
+
+// chartTime returns the time of the chart's stop, or 0 if the scene has none.
+func (s *Scene) chartTime() trace.Time {
+	if s.chart == nil {
+		return 0
+	}
+	return s.chart.At
+}
+
+// checkChartStep reports a chart that the figure could not go on to.
+func (f *figure) checkChartStep() error {
+	switch s := f.scene; {
+	case s.chart == nil:
+	case s.Compare != nil || depiction.Choose(&f.events[0], string(s.Detail)).Charted:
+		return s.chart.at.Errorf("the scene is drawn as a chart from its start; remove this key")
+	case !s.Detail.Simple():
+		return s.chart.at.Errorf("the full picture has no chart; add detail: keys, or remove this key")
+	case s.chart.At-1 == f.end():
+		return s.chart.at.Errorf("the last stop is at the very end of the run, so nothing can follow it; move that stop before %v", trace.Duration(f.end()))
+	}
+	return nil
+}
+
+// drawChart draws the chart on which a scene ends, for paper and for pages that cannot step.
+func (f *figure) drawChart(c phrase.Catalog) template.HTML {
+	s := f.scene
+	if s.chart == nil || len(f.events) == 0 {
+		return ""
+	}
+	p := s.newPlayer(f.events)
+	p.SeekTo(s.chart.At, -1)
+	o := scene.Options{Layout: scene.Figure, ID: s.ID + "-chart", Detail: s.Detail, Words: c, Lang: s.Lang, Timeline: s.Timeline(p, s.Detail, c)}
+	o.Timeline.Whole, o.Playback.Moment = true, p.Moment()
+	return template.HTML(scene.Draw(p.State(), p.Reached(), o).SVG())
+}

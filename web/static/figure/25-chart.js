@@ -1,0 +1,45 @@
+// Shows the time chart on which a scene ends. Such a figure has a .chart-still, and its last stop is
+// the chart. boot/35-lanes.js has the viewer draw it, and until then the stills include it.
+(() => {
+  "use strict";
+
+  /**
+   * A control's run stays on the chart if the reader chose it there, except while it is replayed.
+   * @param {HTMLElement} figure
+   */
+  const followSteps = (figure) => {
+    let [reached, shown, varied] = [false, false, false];
+    new MutationObserver(() => {
+      const data = figure.dataset;
+      const wentBack = varied && !data.variant;
+      varied = Boolean(data.variant);
+      if (!varied) reached = "lastStop" in data;
+      const due = reached && data.mode !== "playing";
+      if (due && (!shown || wentBack)) data.lanes = "whole";
+      else if (shown && !due) delete data.lanes;
+      shown = due;
+    }).observe(figure, { attributeFilter: ["data-last-stop", "data-mode", "data-variant"] });
+  };
+
+  /**
+   * The page holds the picture as text, because only paper and a figure that cannot play need it.
+   * @param {HTMLElement} figure
+   * @param {Element} still
+   */
+  const offerStill = (figure, still) => {
+    const draw = () => {
+      const source = still.querySelector("noscript");
+      if (source) still.innerHTML = source.textContent ?? "";
+    };
+    const drawIfFailed = () => "failed" in figure.dataset && draw();
+    addEventListener("beforeprint", draw);
+    new MutationObserver(drawIfFailed).observe(figure, { attributeFilter: ["data-failed"] });
+    drawIfFailed();
+  };
+
+  for (const still of document.querySelectorAll(".chart-still")) {
+    const figure = /** @type {HTMLElement} */ (still.closest("figure.player"));
+    followSteps(figure);
+    offerStill(figure, still);
+  }
+})();
