@@ -72,6 +72,19 @@ func TestFiguresStillPlayIfAnotherScriptFails(t *testing.T) {
 	b.wait(`document.querySelector(".guided[data-mode=paused] [data-do=continue]")?.checkVisibility()`)
 }
 
+func TestPictureStaysIfThePhrasesAreMissing(t *testing.T) {
+	t.Parallel()
+	f, b := serve(t), tabWithFailingScripts(t)
+	f.modifyResponses(".js", func(r *http.Response) {
+		if strings.Contains(r.Request.URL.Path, "/phrases-") {
+			notFound(r)
+		}
+	})
+	b.navigate(f.address + "en/lesson/break-the-shop/outlast-the-lock")
+	b.wait(`document.querySelector("#stage [data-part=status]").textContent.includes("Reload the page")`)
+	b.wait(`document.querySelector("#stage [data-part=stage]").textContent.includes("Crash")`)
+}
+
 func TestRoomAndEditorSayThatTheyCannotStart(t *testing.T) {
 	t.Parallel()
 	f, b := serve(t), tabWithFailingScripts(t)

@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"image/png"
 	"net"
 	"net/http"
 	"os"
@@ -18,7 +19,7 @@ import (
 	"lockstep/internal/testing/testenv"
 )
 
-// webKit drives a window of WebKitGTK over WebDriver.
+// webKit drives a window of WebKitGTK or WPE WebKit over WebDriver.
 type webKit struct {
 	t   *testing.T
 	url string // of the session
@@ -63,18 +64,35 @@ func startDisplay(t *testing.T) string {
 	return ":" + strings.TrimSpace(number)
 }
 
-func startWebKit(t *testing.T) *webKit {
-	for _, name := range []string{"WebKitWebDriver", "Xvfb"} {
-		if _, err := exec.LookPath(name); err != nil {
-			testenv.Missing(t, name)
-		}
+func needProgram(t *testing.T, name string) (path string) {
+	path, err := exec.LookPath(name)
+	if err != nil {
+		testenv.Missing(t, name)
 	}
+	return path
+}
+
+// startWebKit starts WebKitGTK, which stands in for the current Safari.
+func startWebKit(t *testing.T) *webKit {
+	driver := needProgram(t, "WebKitWebDriver")
+	needProgram(t, "Xvfb")
+	w := startWebKitDriver(t, driver, webDriverParams{}, "DISPLAY="+startDisplay(t), "WEBKIT_DISABLE_COMPOSITING_MODE=1")
+	w.post("/window/rect", webDriverParams{"width": 1366, "height": 900})
+	return w
+}
+
+// startWPE starts WPE WebKit, with a page of 800x600. Debian 12's version is the engine of Safari 16.0.
+func startWPE(t *testing.T) *webKit {
+	options := webDriverParams{"binary": needProgram(t, "cog"), "args": []string{"--automation", "--platform=headless"}}
+	return startWebKitDriver(t, needProgram(t, "WPEWebDriver"), webDriverParams{"alwaysMatch": webDriverParams{"wpe:browserOptions": options}})
+}
+
+func startWebKitDriver(t *testing.T, driver string, capabilities webDriverParams, env ...string) *webKit {
 	home, err := os.MkdirTemp("", "webkit") // t.TempDir would fail if a helper wrote to it while it ends
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { os.RemoveAll(home) })
-	display := startDisplay(t)
 
 	// The driver cannot report a port that it has chosen.
 	free, err := net.Listen("tcp", "127.0.0.1:0")
@@ -82,23 +100,20 @@ func startWebKit(t *testing.T) *webKit {
 		t.Fatal(err)
 	}
 	free.Close()
-	cmd := exec.Command("WebKitWebDriver", "--host=127.0.0.1", fmt.Sprint("--port=", free.Addr().(*net.TCPAddr).Port))
-	cmd.Env = []string{
-		"PATH=" + os.Getenv("PATH"), "HOME=" + home, "XDG_RUNTIME_DIR=" + home, "DISPLAY=" + display, "LANG=C.UTF-8",
-		"WEBKIT_DISABLE_COMPOSITING_MODE=1", "NO_AT_BRIDGE=1", "GTK_A11Y=none", "GSETTINGS_BACKEND=memory", "DBUS_SESSION_BUS_ADDRESS=disabled:",
-	}
+	cmd := exec.Command(driver, "--host=127.0.0.1", fmt.Sprint("--port=", free.Addr().(*net.TCPAddr).Port))
+	cmd.Env = append(env, "PATH="+os.Getenv("PATH"), "HOME="+home, "XDG_RUNTIME_DIR="+home, "LANG=C.UTF-8",
+		"NO_AT_BRIDGE=1", "GTK_A11Y=none", "GSETTINGS_BACKEND=memory", "DBUS_SESSION_BUS_ADDRESS=disabled:")
 	startProgram(t, cmd)
 
 	w := &webKit{t: t, url: "http://" + free.Addr().String()}
 	w.retry("starting the driver", func() error { return w.call("GET", "/status", nil, nil) })
 	var session struct{ SessionID string }
 	w.retry("starting the browser", func() error { // the driver gives up on a browser that starts slowly
-		return w.call("POST", "/session", webDriverParams{"capabilities": webDriverParams{}}, &session)
+		return w.call("POST", "/session", webDriverParams{"capabilities": capabilities}, &session)
 	})
 	w.url += "/session/" + session.SessionID
 	t.Cleanup(func() { w.call("DELETE", "", nil, nil) })
 	w.post("/timeouts", webDriverParams{"script": waitTimeout.Milliseconds()})
-	w.post("/window/rect", webDriverParams{"width": 1366, "height": 900})
 	return w
 }
 
@@ -178,5 +193,37 @@ func (w *webKit) click(selector string) {
 			return err
 		}
 		return w.call("POST", "/element/"+element[elementKey]+"/click", webDriverParams{}, nil)
+	})
+}
+
+// waitForPaint blocks until the middle of an element's first line of text has dark and light pixels.
+func (w *webKit) waitForPaint(selector string) {
+	w.t.Helper()
+	script := fmt.Sprintf(`const range = document.createRange();
+		range.selectNodeContents([...document.querySelectorAll(%q)].find(el => el.checkVisibility()));
+		const {left, right, top, bottom} = [...range.getClientRects()].find(r => r.width > 30);
+		return [left, right, top, bottom].map(Math.round)`, selector)
+	w.retry("waiting for the pixels of "+selector, func() error {
+		var box [4]int
+		var encoded []byte
+		if err := w.call("POST", "/execute/sync", webDriverParams{"script": script, "args": []any{}}, &box); err != nil {
+			return err
+		}
+		if err := w.call("GET", "/screenshot", nil, &encoded); err != nil {
+			return err
+		}
+		picture, err := png.Decode(bytes.NewReader(encoded))
+		if err != nil {
+			return err
+		}
+		darkest, lightest := uint32(0xffff), uint32(0)
+		for x := box[0]; x < box[1]; x++ {
+			_, green, _, _ := picture.At(x, (box[2]+box[3])/2).RGBA()
+			darkest, lightest = min(darkest, green), max(lightest, green)
+		}
+		if lightest < darkest+0x4000 {
+			return fmt.Errorf("the area %v is blank", box)
+		}
+		return nil
 	})
 }

@@ -30,3 +30,12 @@ func TestWebKitJourney(t *testing.T) {
 	w.click(".poll-form .btn")
 	room.presenter.waitRoomText("poll-answered", "1")
 }
+
+// This engine can lay out text correctly and still not paint it, so the test reads pixels.
+func TestSafari16PaintsARound(t *testing.T) {
+	t.Parallel()
+	w := startWPE(t)
+	w.open(serve(t).address + "en/lesson/break-the-shop/outlast-the-lock")
+	w.waitForText(".moment-name", "holds the lock")
+	w.waitForPaint(".moment-name")
+}
