@@ -173,7 +173,7 @@ func (p *processPrinter) failsStrictly(result *output.Result) bool {
 func (p *processPrinter) showProgress(progress processcheck.Progress) {
 	phrases := p.builder.Phrases
 	waiting := progress.Waiting.In(phrases)
-	if !isTerminal(p.env.stderr) {
+	if !takesEscapes(p.env.stderr) {
 		if waiting != "" && !p.hinted && p.command.Format == "text" {
 			p.hinted = true
 			fmt.Fprintln(p.env.stderr, waiting)

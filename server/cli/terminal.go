@@ -15,8 +15,13 @@ func isTerminal(w io.Writer) bool {
 	return ok && isatty.IsTerminal(f.Fd()) && os.Getenv("TERM") != "dumb"
 }
 
-// wantsColor follows https://no-color.org and https://force-color.org. The old Windows console
-// would print the escape sequences.
+// takesEscapes reports whether w is a terminal that obeys escape sequences. The old Windows console
+// would print them.
+func takesEscapes(w io.Writer) bool {
+	return isTerminal(w) && (runtime.GOOS != "windows" || os.Getenv("WT_SESSION")+os.Getenv("TERM_PROGRAM") != "")
+}
+
+// wantsColor follows https://no-color.org and https://force-color.org.
 func wantsColor(w io.Writer) bool {
 	if os.Getenv("NO_COLOR") != "" {
 		return false
@@ -24,17 +29,17 @@ func wantsColor(w io.Writer) bool {
 	if force := os.Getenv("FORCE_COLOR"); force != "" {
 		return force != "0" && force != "false" // as in Node.js
 	}
-	return isTerminal(w) && (runtime.GOOS != "windows" || os.Getenv("WT_SESSION")+os.Getenv("TERM_PROGRAM") != "")
+	return takesEscapes(w)
 }
 
-// progressLine rewrites one line of a terminal. It prints nothing to a file or pipe.
+// progressLine rewrites one line of a terminal. It prints nothing where it cannot do so.
 type progressLine struct {
 	terminal io.Writer
 	shown    time.Time
 }
 
 func newProgressLine(w io.Writer) *progressLine {
-	if !isTerminal(w) {
+	if !takesEscapes(w) {
 		w = io.Discard
 	}
 	return &progressLine{terminal: w}
