@@ -11,6 +11,7 @@
 //	habits/counted-twice.yaml       a library pitfall, demonstrated by the scenario
 //	                                habit-counted-twice; see package habits
 //	playground.yaml                 the playground's groups; see package playground
+//	talks.yaml                      the ready-made talks; see package talks
 //	glossary.yaml                   technical terms; see package glossary
 //	phrases/narrate.zh.yaml         interface text by key
 //	code/the-first-lock/lock.go     a code sample; see package code
@@ -25,5 +26,5 @@ import "embed"
 
 // FS is the embedded tree.
 //
-//go:embed *.md code/*/*.go code/*/*.java code/*/*.mjs code/drivers code/exercises code/internal habits matrix pages phrases questions scenarios glossary.yaml playground.yaml
+//go:embed *.md code/*/*.go code/*/*.java code/*/*.mjs code/drivers code/exercises code/internal habits matrix pages phrases questions scenarios glossary.yaml playground.yaml talks.yaml
 var FS embed.FS

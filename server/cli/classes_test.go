@@ -98,6 +98,7 @@ func TestClassOnSQLite(t *testing.T) {
 func testClassAndRoom(t *testing.T, a, b *testServer) {
 	t.Run("class", func(t *testing.T) { testClass(t, a, b) })
 	t.Run("room", func(t *testing.T) { testRoomTasks(t, a, b) })
+	t.Run("invitation", func(t *testing.T) { testInvitation(t, a, b) })
 }
 
 // testClass tests a class with the instructor on server a and the learners on server b.

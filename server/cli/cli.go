@@ -16,6 +16,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -47,7 +48,8 @@ func usagef(format string, args ...any) error {
 type commands struct {
 	Version kong.VersionFlag `help:"Print the version."`
 
-	Serve       serveCommand       `cmd:"" help:"Start the web server."`
+	Teach       teachCommand       `cmd:"" set:"addr=:8080" set:"demos=true" help:"Give a talk from this computer, with votes on phones."`
+	Serve       serveCommand       `cmd:"" set:"addr=localhost:8080" set:"demos=false" help:"Start the web server."`
 	Backup      backupCommand      `cmd:"" help:"Back up the SQLite database, even while the server runs."`
 	CopyToRedis copyToRedisCommand `cmd:"" help:"Copy the rooms and progress in a data folder to Redis."`
 	Scenarios   scenariosCommand   `cmd:"" help:"List the available scenarios."`
@@ -65,6 +67,7 @@ type commands struct {
 // environment is the context and the output streams of a command.
 type environment struct {
 	ctx      context.Context
+	stdin    io.Reader
 	stdout   io.Writer
 	stderr   io.Writer
 	terminal bool // stdout is a terminal
@@ -81,7 +84,7 @@ type exitRequest int
 // ends. It returns the exit status.
 func Run(ctx context.Context, args []string, stdout, stderr io.Writer) (status int) {
 	out := bufio.NewWriter(stdout)
-	err := execute(&environment{ctx: ctx, stdout: out, stderr: stderr, color: wantsColor(stdout), terminal: isTerminal(stdout)}, args)
+	err := execute(&environment{ctx: ctx, stdin: os.Stdin, stdout: out, stderr: stderr, color: wantsColor(stdout), terminal: isTerminal(stdout)}, args)
 	if flushErr := out.Flush(); (err == nil || errors.Is(err, errFailureFound)) && flushErr != nil {
 		err = fmt.Errorf("cannot write: %w", flushErr)
 	}
@@ -189,7 +192,7 @@ func rewordParseError(text string) string {
 	case strings.HasPrefix(text, `expected one of "lesson", `):
 		return "expected new lesson SLUG, new exercise SLUG, new scenario ID or new check --for LANGUAGE"
 	case strings.HasPrefix(text, "expected one of "):
-		return "expected a command" // kong would list only the first few
+		return "expected a command, such as teach to give a talk, or serve to take the course" // kong would list only the first few
 	}
 	return text
 }

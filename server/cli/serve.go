@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"os"
 	"os/signal"
@@ -12,6 +13,7 @@ import (
 	"strings"
 	"syscall"
 
+	"lockstep/server/internal/classroom/laptop"
 	"lockstep/server/real"
 	"lockstep/server/remote"
 	"lockstep/server/site"
@@ -21,7 +23,7 @@ import (
 // content and the pages built from it can be replaced.
 func (c *serveCommand) Run(env *environment) (err error) {
 	log := slog.New(slog.NewTextHandler(env.stderr, nil))
-	if c.page != nil {
+	if c.page != nil || c.teaching != nil {
 		log = slog.New(slog.NewTextHandler(env.stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
 	}
 	options, err := c.options()
@@ -30,6 +32,9 @@ func (c *serveCommand) Run(env *environment) (err error) {
 	}
 	if err := c.create(); err != nil {
 		return err
+	}
+	if c.teaching != nil {
+		c.Addr = c.teaching.freeAddr(c.Addr)
 	}
 	listener, err := site.Listen(c.Addr)
 	if errors.Is(err, site.ErrAddr) {
@@ -66,6 +71,9 @@ func (c *serveCommand) Run(env *environment) (err error) {
 	if err != nil {
 		return err
 	}
+	if c.teaching != nil {
+		c.teaching.start(c, services, listener)
+	}
 
 	// Until here, a signal ends the process at once.
 	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
@@ -84,22 +92,33 @@ func (c *serveCommand) Run(env *environment) (err error) {
 	if options.tls != nil {
 		listener, address = tls.NewListener(listener, options.tls), strings.Replace(address, "http:", "https:", 1)
 	}
-	if c.page != nil {
-		c.page.announce(env.stdout, address)
-	} else {
-		fmt.Fprintf(env.stdout, "Lockstep is at %s (Ctrl-C stops it)\n", address)
-	}
-	if services.demos != nil {
-		fmt.Fprintf(env.stdout, "Demo key (enter it on the presenter's page, and do not project it): %s\n", services.demos.Key())
-		if _, err := real.Program(); err != nil {
-			log.Warn("the failover and Redlock demos cannot start; the sandbox can", "reason", err)
-		}
-	}
+	c.announce(env.stdout, services, address)
 	if f, ok := env.stdout.(interface{ Flush() error }); ok {
 		if err := f.Flush(); err != nil {
 			return fmt.Errorf("cannot write: %w", err)
 		}
 	}
-	door := &remote.Middleware{Proxies: options.proxies, Public: options.public, Log: log}
-	return site.Serve(ctx, listener, door.Wrap(pages), services, log)
+	handler := (&remote.Middleware{Proxies: options.proxies, Public: options.public, Log: log}).Wrap(pages)
+	if c.teaching != nil {
+		handler = laptop.MarkLocal(handler)
+		defer c.teaching.offerTickets(env, address)()
+	}
+	return site.Serve(ctx, listener, handler, services, log)
+}
+
+// announce prints what the user needs in order to reach the server.
+func (c *serveCommand) announce(out io.Writer, s *services, address string) {
+	if c.page != nil {
+		c.page.announce(out, address)
+		return
+	}
+	fmt.Fprintf(out, "Lockstep is at %s (Ctrl-C stops it)\n", address)
+	if c.teaching != nil {
+		c.teaching.announce(out, c.Data, s)
+	} else if s.demos != nil {
+		fmt.Fprintf(out, "Demo key (enter it on the presenter's page, and do not project it): %s\n", s.demos.Key())
+		if _, err := real.Program(); err != nil {
+			s.log.Warn("the failover and Redlock demos cannot start; the sandbox can", "reason", err)
+		}
+	}
 }

@@ -12,6 +12,7 @@ import (
 	"lockstep/server/glossary"
 	"lockstep/server/habits"
 	"lockstep/server/internal/course/grading"
+	"lockstep/server/internal/course/talks"
 	"lockstep/server/internal/editions"
 	"lockstep/server/lesson"
 	"lockstep/server/playground"
@@ -34,6 +35,7 @@ type content struct {
 	course   *lesson.Course
 	pitfalls *habits.List
 	groups   []playground.Group
+	talks    []*talks.Talk
 
 	watchVersion string   // identifies this load; empty without --watch
 	problems     []string // "PATH:LINE: text" for each mistake in the user's files
@@ -60,6 +62,7 @@ func (c *serveCommand) loadContent(log *slog.Logger) (*content, error) {
 	if err := loaded.loadCourse(l, c.NoPrograms, log); err != nil {
 		return nil, err
 	}
+	loaded.loadTalks(l.data)
 	loaded.library.SetProgramRunner(visitorWorkers)
 	if c.NoPrograms {
 		loaded.library.SetProgramRunner(nil) // disabled after loading, so that lessons with programs still open
@@ -110,6 +113,23 @@ func (c *content) loadGroups(data dataFlag) {
 	c.report(data, err.Error())
 	if len(c.groups) == 0 || c.groups[0].ID == "" {
 		c.groups, _ = playground.Groups(lessons.FS, c.library) // the library has every built-in id
+	}
+}
+
+// loadTalks keeps the valid talks. The tests have checked the built-in ones.
+func (c *content) loadTalks(data dataFlag) {
+	list, err := talks.Load(lessons.FS, c.tree)
+	for _, t := range list {
+		if !t.BuiltIn {
+			if invalid := t.Check(c.course); invalid != nil {
+				err = errors.Join(err, invalid)
+				continue
+			}
+		}
+		c.talks = append(c.talks, t)
+	}
+	if err != nil {
+		c.report(data, err.Error())
 	}
 }
 

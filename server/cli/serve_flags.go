@@ -13,7 +13,7 @@ import (
 )
 
 type serveCommand struct {
-	Addr string `placeholder:"HOST:PORT" default:"localhost:8080" env:"LOCKSTEP_ADDR" help:"Address to listen on. Use :8080 for all interfaces, or port 0 for any free port. Default: ${default}."`
+	Addr string `placeholder:"HOST:PORT" default:"${addr}" env:"LOCKSTEP_ADDR" help:"Address to listen on. Use :8080 for all interfaces, or port 0 for any free port. Default: ${default}."`
 
 	TLSCert         string        `name:"tls-cert" placeholder:"FILE" env:"LOCKSTEP_TLS_CERT" help:"Serve HTTPS with this PEM certificate chain."`
 	TLSKey          string        `name:"tls-key" placeholder:"FILE" env:"LOCKSTEP_TLS_KEY" help:"PEM private key for --tls-cert."`
@@ -28,7 +28,7 @@ type serveCommand struct {
 	MaxRooms        int           `default:"1000" placeholder:"N" env:"LOCKSTEP_MAX_ROOMS" help:"Limit on open rooms, across all servers. Default: ${default}."`
 	MaxClasses      int           `default:"500" placeholder:"N" env:"LOCKSTEP_MAX_CLASSES" help:"Limit on classes, across all servers; 0 accepts no new ones. Default: ${default}."`
 	NoPrograms      bool          `env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
-	Demos           bool          `env:"LOCKSTEP_DEMOS" help:"Let a presenter who has the printed key start live demos in a room. They run real processes on this machine."`
+	Demos           bool          `default:"${demos}" env:"LOCKSTEP_DEMOS" help:"Let a presenter who has the printed key or link start live demos in a room. They run real processes on this machine. Default: ${default}."`
 
 	Assets string `hidden:"" env:"LOCKSTEP_ASSETS" placeholder:"DIR" help:"For make dev: serve the browser client from this folder, which web/build writes."`
 
@@ -36,7 +36,8 @@ type serveCommand struct {
 	tutorFlags `embed:""`
 	dataFlag   `embed:""`
 
-	page localPages // set by run --web and check --web
+	page     localPages // set by run --web and check --web
+	teaching *teaching  // set by teach
 }
 
 // serveOptions holds the parsed network flags.

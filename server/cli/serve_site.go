@@ -19,7 +19,7 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 	config := site.Config{
 		Course: content.course, Glossary: content.glossary, Phrases: content.phrases,
 		Library: content.library, Matrix: matrixRunner{content.matrix}, Source: lock.Source,
-		Habits: content.pitfalls, Groups: content.groups, WatchVersion: content.watchVersion,
+		Habits: content.pitfalls, Groups: content.groups, Talks: content.talks, WatchVersion: content.watchVersion,
 
 		Assets: s.assets, Runs: s.pool, Socket: s.hub, Log: s.log, Model: s.model, AskLimiter: s.ask,
 		Rooms: s.rooms, Build: s.build, Token: c.InstructorToken, TokenGate: s.tokens, RoomKeep: c.RoomKeep, Demos: s.demos,
@@ -28,6 +28,9 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 	}
 	if s.options.public != nil {
 		config.URL = s.options.public.String()
+	}
+	if c.teaching != nil {
+		config.Laptop = c.teaching.Laptop
 	}
 	searches := exploreapi.New(content.library, content.phrases, s.log)
 	context.AfterFunc(ctx, searches.Close)

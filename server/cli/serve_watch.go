@@ -16,7 +16,7 @@ import (
 // contentData returns the folder that holds lessons/. Plain --watch reads the current
 // folder, where lockstep new writes, but stores nothing there.
 func (c *serveCommand) contentData() dataFlag {
-	if c.Watch && c.Data == "" {
+	if c.Watch && (c.Data == "" || c.teaching != nil && c.teaching.defaultData) {
 		return dataFlag{Data: "."}
 	}
 	return c.dataFlag

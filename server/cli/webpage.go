@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/server/internal/classroom/laptop"
 	"lockstep/server/internal/livepage"
 	"lockstep/server/remote"
 	"lockstep/server/site"
@@ -66,8 +67,10 @@ func (f pageFlags) listen(env *environment, lang string, data dataFlag) (*pageSe
 	}
 	bound, roomHost := p.listener.Addr().(*net.TCPAddr), host
 	if bound.IP.IsUnspecified() {
-		addrs, _ := net.InterfaceAddrs() // on error, the room's link is a local one
-		host, roomHost = "127.0.0.1", networkHost(addrs)
+		host, roomHost = "127.0.0.1", "127.0.0.1"
+		if addresses := laptop.Addresses(); len(addresses) > 0 {
+			roomHost = addresses[0].IP.String()
+		}
 	}
 	p.origin = "http://" + net.JoinHostPort(host, strconv.Itoa(bound.Port))
 	if f.Room {
@@ -109,16 +112,6 @@ func (p *pageServer) startSite(data dataFlag, log *slog.Logger) error {
 	p.options.Rooms, p.options.Catalogs, p.options.EntryScript = p.services.rooms, content.phrases, p.services.assets.Path("live-entry.js")
 	p.options.Site, err = serve.buildSite(p.ctx, p.services, content)
 	return err
-}
-
-// networkHost returns the first IPv4 address that other machines could reach.
-func networkHost(addrs []net.Addr) string {
-	for _, addr := range addrs {
-		if n, ok := addr.(*net.IPNet); ok && n.IP.To4() != nil && n.IP.IsGlobalUnicast() {
-			return n.IP.String()
-		}
-	}
-	return "127.0.0.1"
 }
 
 // open serves the source in the background and returns the links to print.

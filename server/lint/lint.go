@@ -102,6 +102,7 @@ func (c *checker) check() error {
 		c.checkKnobs()
 		c.checkMoves()
 		c.checkRounds()
+		c.checkTalks()
 		c.checkTerms()
 		if err := c.checkLinks(); err != nil {
 			return err

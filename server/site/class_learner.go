@@ -54,6 +54,8 @@ func (a *learnerAPI) serve(w http.ResponseWriter, r *http.Request) {
 			return struct{}{}, nil
 		case "room":
 			return a.findRoom(r, request.Credential)
+		case "invitation":
+			return a.findInvitation(r, request.Room)
 		case "leave":
 			return a.leave(w, r, request.Credential)
 		}
@@ -91,7 +93,7 @@ func (a *learnerAPI) update(w http.ResponseWriter, r *http.Request, request clas
 	var member *classes.Member
 	switch r.PathValue("action") {
 	case "join":
-		member, err = a.classes.Join(ctx, address, request.Code, request.Nickname)
+		member, err = a.join(r, request)
 	case "report":
 		member, err = a.classes.Update(ctx, address, request.Credential, func(record *gradebook.Record) { record.Report(outline, request.Saved) })
 	case "attempt":

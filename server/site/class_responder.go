@@ -28,6 +28,7 @@ type classRequest struct {
 	classes.Credential // for "report", "attempt" and "leave"
 
 	Code     string            `json:"code"`     // for "join"
+	Room     string            `json:"room"`     // for "invitation", and for "join" in place of the code
 	Nickname string            `json:"nickname"` // for "join"
 	Saved    map[string]string `json:"saved"`    // for "report": entries of localStorage
 
@@ -70,6 +71,7 @@ const (
 	badRequest     classes.Refusal = "request"
 	wrongToken     classes.Refusal = "token"
 	taskOver       classes.Refusal = "task-over"
+	noInvitation   classes.Refusal = "invitation"
 	noOffer        classes.Refusal = "offer"
 	noCookie       classes.Refusal = "cookie"
 	sampleSolution classes.Refusal = "sample"
@@ -82,7 +84,7 @@ var refusalStatus = map[classes.Refusal]int{
 	classes.BadKey: http.StatusForbidden, wrongToken: http.StatusForbidden,
 	classes.NoClass: http.StatusNotFound, classes.NoRow: http.StatusGone,
 	classes.NameTaken: http.StatusConflict, classes.ClassFull: http.StatusConflict, classes.ServerFull: http.StatusConflict,
-	noPrograms: http.StatusConflict, taskOver: http.StatusConflict, classes.TooLarge: http.StatusRequestEntityTooLarge, classes.TooOften: http.StatusTooManyRequests,
+	noPrograms: http.StatusConflict, taskOver: http.StatusConflict, noInvitation: http.StatusConflict, classes.TooLarge: http.StatusRequestEntityTooLarge, classes.TooOften: http.StatusTooManyRequests,
 }
 
 // explain returns the HTTP status, error code and message for an error.

@@ -18,7 +18,7 @@ const maxMissedQuestions = 10
 type classTable struct {
 	Learners []learnerRow
 	Lessons  []*gradebook.Lesson
-	Columns  []*gradebook.Lesson // the lessons, and the overview once it has answers
+	Columns  []*gradebook.Lesson // the lessons that somebody has begun, including the overview
 	Topics   []topicChoice       // what a room for the class can open with
 	Groups   []taskGroup         // exercises, challenges and rounds
 	Missed   []gradebook.MissedQuestion
@@ -48,8 +48,9 @@ func (l learnerRow) Passed(kind string) int {
 }
 
 type taskGroup struct {
-	Kind  string // "exercises", "challenges" or "rounds"
-	Tasks []taskColumn
+	Kind  string       // "exercises", "challenges" or "rounds"
+	Size  int          // the number of its tasks
+	Tasks []taskColumn // those that somebody has attempted
 }
 
 type taskColumn struct {
@@ -69,10 +70,15 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 	outline := p.outliner.outline(lang, gradebook.AnsweredLessons(records)...)
 	table := &classTable{
 		Lessons: outline.Lessons, Missed: gradebook.MostMissed(outline, records, maxMissedQuestions),
-		Columns: outline.LessonsFor(records...), Topics: presentableLessons(p.outliner.course, lang),
+		Topics:     presentableLessons(p.outliner.course, lang),
 		Groups:     []taskGroup{{Kind: "exercises"}, {Kind: "challenges"}, {Kind: "rounds"}},
 		Root:       root,
 		Invitation: root + "c/" + code, KeyLink: root + lang + "/class/" + code + "/table#key=" + r.key, Loopback: isLoopbackURL(root),
+	}
+	for _, l := range outline.LessonsFor(records...) {
+		if slices.ContainsFunc(records, func(r *gradebook.Record) bool { return r.Lesson(l).Completed || r.Lesson(l).Answered > 0 }) {
+			table.Columns = append(table.Columns, l)
+		}
 	}
 	labels := classes.Labels(learners)
 	for _, l := range learners {
@@ -91,7 +97,10 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 		} else if task.Challenge != nil {
 			group = &table.Groups[1]
 		}
-		group.Tasks = append(group.Tasks, describeTask(p.phrases[lang], task, task.Tally(records)))
+		group.Size++
+		if slices.ContainsFunc(records, func(r *gradebook.Record) bool { return r.Status(task.Name()) != gradebook.NotStarted }) {
+			group.Tasks = append(group.Tasks, describeTask(p.phrases[lang], task, task.Tally(records)))
+		}
 	}
 	table.Groups = slices.DeleteFunc(table.Groups, func(g taskGroup) bool { return len(g.Tasks) == 0 })
 	if table.QR, err = encodeQR(table.Invitation); err != nil {

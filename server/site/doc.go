@@ -13,6 +13,7 @@
 //	[/{lang}]/rounds            the first unsolved round
 //	/{lang}/rounds/{slug}       the ending of the rounds
 //	/{lang}/code                the program editor
+//	[/{lang}]/teach             the ready-made talks
 //	/{lang}/room[/{code}]       rooms, in which a presenter leads an audience
 //	/{lang}/class[/{code}]      classes, which collect learners' results
 //	/docs/                      the manual

@@ -110,7 +110,7 @@ func roomFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.
 	}
 	forms := &joinForms{layout: layout, errors: errors}
 	loader := &roomLoader{rooms: c.Rooms, forms: forms, errors: errors, log: c.Log}
-	content := &roomContent{course: c.Course, library: c.Library, phrases: c.Phrases, stage: stage, log: c.Log}
+	content := &roomContent{course: c.Course, talks: c.Talks, library: c.Library, phrases: c.Phrases, stage: stage, log: c.Log}
 	classRooms := &classRooms{classes: c.Classes, rooms: c.Rooms}
 	pages := &roomPages{
 		classes: classRooms, loader: loader, views: &roomViewBuilder{content: content, stage: stage, library: c.Library, runs: c.Runs, buildID: c.Build},
@@ -123,10 +123,11 @@ func roomFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.
 		&roomActions{content: content, classes: classRooms, loader: loader, forms: forms, library: c.Library, csrf: csrf, errors: errors},
 	}
 	if c.Demos != nil {
-		pages.demos = &roomDemos{host: c.Demos, loader: loader, course: c.Course, library: c.Library, phrases: c.Phrases, log: c.Log}
+		pages.demos = &roomDemos{host: c.Demos, laptop: c.Laptop, loader: loader, course: c.Course, library: c.Library, phrases: c.Phrases, log: c.Log}
 		features = append(features, pages.demos)
 	}
-	return features, loader
+	teach := &teachPage{content: content, rooms: c.Rooms, classes: c.Classes, demos: pages.demos, laptop: c.Laptop, csrf: csrf, layout: layout, errors: errors}
+	return append(features, teach), loader
 }
 
 // classFeatures returns the pages and APIs of classes, or nil if they are disabled. The loader

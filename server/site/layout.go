@@ -1,10 +1,12 @@
 package site
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"strings"
 
+	"lockstep/server/internal/classroom/laptop"
 	"lockstep/server/lesson"
 	"lockstep/server/remote"
 	"lockstep/sim/scenario"
@@ -18,10 +20,11 @@ type pageLayout struct {
 	library *scenario.Library
 	phrases map[string]phrase.Catalog
 	viewers viewers
+	laptop  *laptop.Laptop // nil except under lockstep teach
 }
 
 func newPageLayout(c *Config) *pageLayout {
-	return &pageLayout{course: c.Course, library: c.Library, phrases: c.Phrases, viewers: newViewers(c.Phrases), common: view{
+	return &pageLayout{course: c.Course, library: c.Library, phrases: c.Phrases, viewers: newViewers(c.Phrases), laptop: c.Laptop, common: view{
 		HasRooms:        c.Rooms != nil,
 		Classes:         c.Classes != nil,
 		Model:           c.Model,
@@ -59,10 +62,13 @@ func (l *pageLayout) view(lang, rest string) *view {
 func (l *pageLayout) viewerIn(lang string) *viewerData { return l.viewers[lang] }
 
 // rootURL returns the server's public URL with a trailing slash: the configured one, or else
-// the request's origin.
+// the request's origin. On the instructor's laptop, the address for phones replaces localhost.
 func (l *pageLayout) rootURL(r *http.Request) string {
 	if l.common.PublicURL != "" {
 		return l.common.PublicURL + "/"
+	}
+	if l.laptop != nil && laptop.IsLocal(r) {
+		return cmp.Or(l.laptop.URL(), remote.Origin(r)+"/")
 	}
 	return remote.Origin(r) + "/"
 }

@@ -33,6 +33,7 @@ func (a *roomActions) register(mux *http.ServeMux) error {
 		mux.HandleFunc("POST "+at+"/claim", a.loader.withRoom(a.claim))
 		mux.HandleFunc("POST "+at+"/move", a.ownerCommand(a.move))
 		mux.HandleFunc("POST "+at+"/class", a.ownerCommand(a.classes.toggle))
+		mux.HandleFunc("POST "+at+"/invitation", a.ownerCommand(a.classes.toggleInvitation))
 		mux.HandleFunc("GET "+at+"/answers.csv", a.loader.withRoom(a.serveAnswers))
 		mux.HandleFunc("GET "+at+"/run", a.loader.withRoom(a.redirectToRun))
 	}

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/server/internal/course/deck"
 	"lockstep/server/internal/course/rounds"
+	"lockstep/server/internal/course/talks"
 	"lockstep/server/lesson"
 	"lockstep/server/room"
 	"lockstep/sim/run"
@@ -16,6 +17,7 @@ import (
 // roomContent looks up the lessons and scenarios that rooms present.
 type roomContent struct {
 	course  *lesson.Course
+	talks   []*talks.Talk
 	library *scenario.Library
 	phrases map[string]phrase.Catalog
 	stage   *stageBuilder

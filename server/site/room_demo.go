@@ -4,9 +4,11 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
+	"runtime"
 	"slices"
 	"strings"
 
+	"lockstep/server/internal/classroom/laptop"
 	"lockstep/server/internal/course/livedemo"
 	"lockstep/server/internal/livepage"
 	"lockstep/server/lesson"
@@ -22,6 +24,7 @@ const demoKeyCookie = "lockstep-demos"
 // roomDemos lets a presenter who has the host's key start and stop live demos.
 type roomDemos struct {
 	host    *livepage.Host
+	laptop  *laptop.Laptop // nil except under lockstep teach, where a ticket brings the key
 	loader  *roomLoader
 	course  *lesson.Course
 	library *scenario.Library
@@ -34,7 +37,18 @@ type demoMenu struct {
 	Items    []demoItem
 	Offered  []string // the demos that the clicker starts after the lesson's last scene
 	NeedsKey bool
+	ByTicket bool // the key cannot be typed
 	NoRedis  bool
+}
+
+// NoRedisPhrase returns the key of the phrase that explains NoRedis.
+func (*demoMenu) NoRedisPhrase() string { return "room.refused." + string(noRedisRefusal()) }
+
+func noRedisRefusal() room.Refusal {
+	if runtime.GOOS == "windows" {
+		return "demo-windows"
+	}
+	return "demo-no-redis"
 }
 
 type demoItem struct {
@@ -54,7 +68,7 @@ func (d *roomDemos) register(mux *http.ServeMux) error {
 
 // menu returns the demos for a page of the room's owner.
 func (d *roomDemos) menu(v *roomRequest) *demoMenu {
-	m := &demoMenu{NeedsKey: !d.hasKey(v.r)}
+	m := &demoMenu{NeedsKey: !d.hasKey(v.r), ByTicket: d.laptop != nil}
 	var offered []string
 	if l, ok := d.course.Lesson(v.lang, v.lesson()); ok {
 		offered = slices.Clone(l.LiveDemos)
@@ -71,12 +85,37 @@ func (d *roomDemos) menu(v *roomRequest) *demoMenu {
 	return m
 }
 
-func (d *roomDemos) hasKey(r *http.Request) bool {
-	c, err := r.Cookie(demoKeyCookie)
-	return err == nil && d.host.Accepts(c.Value)
+func (d *roomDemos) lacksRedis() bool {
+	return slices.ContainsFunc(livedemo.All, func(demo livedemo.Demo) bool { return !d.host.Available(demo) })
 }
 
-// serveCommand stores the host's key in the browser, or starts the named demo, or returns to the
+func (d *roomDemos) hasKey(r *http.Request) bool {
+	if d.laptop != nil {
+		return d.laptop.Admits(r, demoKeyOf(r))
+	}
+	return d.host.Accepts(demoKeyOf(r))
+}
+
+// keyRefusal tells a presenter without the key how to get it.
+func (d *roomDemos) keyRefusal() room.Refusal {
+	if d.laptop != nil {
+		return "demo-ticket"
+	}
+	return "demo-key"
+}
+
+func demoKeyOf(r *http.Request) string {
+	if c, err := r.Cookie(demoKeyCookie); err == nil {
+		return c.Value
+	}
+	return ""
+}
+
+func setDemoKey(w http.ResponseWriter, r *http.Request, key string) {
+	http.SetCookie(w, &http.Cookie{Name: demoKeyCookie, Value: key, Path: "/", HttpOnly: true, Secure: remote.Secure(r), SameSite: http.SameSiteStrictMode})
+}
+
+// serveCommand stores or checks the host's key, or starts the named demo, or returns to the
 // lesson. If it fails, the body is NAME, and the page shows the phrase room.refused.NAME.
 func (d *roomDemos) serveCommand(v *roomRequest) {
 	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, maxKeyForm)
@@ -86,9 +125,13 @@ func (d *roomDemos) serveCommand(v *roomRequest) {
 		status, refusal = http.StatusForbidden, room.NotOwner
 	case !v.ended.IsZero():
 		status, refusal = http.StatusConflict, room.RoomEnded
+	case do == "check", do == "key" && d.laptop != nil:
+		if !d.hasKey(v.r) {
+			status, refusal = http.StatusForbidden, d.keyRefusal()
+		}
 	case do == "key":
 		if key := strings.ToUpper(strings.TrimSpace(v.r.PostFormValue("key"))); d.host.Accepts(key) {
-			http.SetCookie(v.w, &http.Cookie{Name: demoKeyCookie, Value: key, Path: "/", HttpOnly: true, Secure: remote.Secure(v.r), SameSite: http.SameSiteStrictMode})
+			setDemoKey(v.w, v.r, key)
 		} else {
 			status, refusal = http.StatusForbidden, "demo-wrong-key"
 		}
@@ -110,11 +153,11 @@ func (d *roomDemos) start(v *roomRequest) (status int, _ room.Refusal) {
 	demo, ok := livedemo.Find(v.r.PostFormValue("name"))
 	switch {
 	case !d.hasKey(v.r):
-		return http.StatusForbidden, "demo-key"
+		return http.StatusForbidden, d.keyRefusal()
 	case !ok:
 		return http.StatusBadRequest, room.Unknown
 	case !d.host.Available(demo):
-		return http.StatusServiceUnavailable, "demo-no-redis"
+		return http.StatusServiceUnavailable, noRedisRefusal()
 	}
 	err := d.host.Start(livepage.Request{Room: v.code, Demo: demo, Saved: d.savedAnswer(v, demo), Library: d.library, Catalogs: d.phrases})
 	switch {

@@ -126,7 +126,7 @@ func (f *joinForms) serveTokenForm(w http.ResponseWriter, r *http.Request, err e
 	} else if r.PostForm.Get("token") != "" {
 		v.Join.Problem = v.Say("room.open.token.wrong")
 	}
-	for _, name := range []string{"scene", "lesson", "fragment", "class"} {
+	for _, name := range []string{"talk", "scene", "lesson", "fragment", "class"} {
 		v.Join.Fields = append(v.Join.Fields, field{Name: name, Value: r.PostForm.Get(name)})
 	}
 	f.write(w, v, status)

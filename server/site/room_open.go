@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"net/url"
 
 	"lockstep/server/room"
 	"lockstep/server/rooms"
@@ -47,7 +48,7 @@ func (o *roomOpener) open(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	lang := langOf(r)
-	topic, ok := o.content.topic(lang, r.PostForm.Get("scene"), r.PostForm.Get("fragment"), r.PostForm.Get("lesson"))
+	start, ok := o.openingOf(lang, r.PostForm)
 	if !ok {
 		o.errors.serve(w, r, http.StatusNotFound)
 		return
@@ -65,25 +66,41 @@ func (o *roomOpener) open(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	opened, key, err := o.rooms.Open(admitted, lang, topic.Scenes, topic.Questions)
+	opened, key, err := o.rooms.Open(admitted, lang, start.Scenes, start.Questions)
 	if err != nil {
 		o.serveError(w, r, err)
 		return
 	}
-	if err := o.prepare(r, opened, topic); err != nil { // the presenter's page can repeat both steps
+	if err := o.prepare(r, opened, start); err != nil { // the presenter's page can repeat these steps
 		o.log.Error("site: cannot prepare room", "room", opened.Code().Redacted(), "err", err)
 	}
 	rooms.SetOwnerCookie(w, r, opened.Code(), key)
-	seeOther(w, string(opened.Code())+"/drive")
+	page := string(opened.Code()) + "/drive"
+	if start.outlines != nil {
+		page += "?present" // a talk needs no preparation
+	}
+	seeOther(w, page)
 }
 
-// prepare shows a new room's first slide, and announces the room to the class that the form names.
-func (o *roomOpener) prepare(r *http.Request, opened *rooms.Room, topic room.Topic) (err error) {
-	if topic.Slide != "" {
-		err = opened.MoveTo(topic)
+// openingOf returns the talk that a form names, or else its lesson or scenario.
+func (o *roomOpener) openingOf(lang string, form url.Values) (_ opening, ok bool) {
+	if id := form.Get("talk"); id != "" {
+		return o.content.talk(lang, id)
+	}
+	topic, ok := o.content.topic(lang, form.Get("scene"), form.Get("fragment"), form.Get("lesson"))
+	return opening{Topic: topic}, ok
+}
+
+// prepare shows a new room's first slide, stores its outlines, and links it to the class that the form names.
+func (o *roomOpener) prepare(r *http.Request, opened *rooms.Room, start opening) (err error) {
+	if start.Slide != "" {
+		err = opened.MoveTo(room.Topic{Scenes: start.Scenes[:1], Slide: start.Slide}) // the room has the other scenes already
+	}
+	for scene, outline := range start.outlines {
+		err = errors.Join(err, opened.Choose(scene, outline))
 	}
 	if class := r.PostForm.Get("class"); class != "" {
-		err = errors.Join(err, o.classes.announce(r, class, opened.Code()))
+		err = errors.Join(err, o.classes.openFor(r, class, opened.Code()))
 	}
 	return err
 }

@@ -121,6 +121,7 @@ func (rp *roomPages) addOutline(v *roomRequest, page *view) {
 	if rp.demos != nil {
 		page.Room.Demos = rp.demos.menu(v)
 	}
+	rp.views.content.addTalkNotes(v, page.Room.Slides)
 	rp.views.completeOutline(v, page)
 }
 

@@ -81,7 +81,7 @@ func readBody(t *testing.T, r *http.Response) string {
 func (s roomSite) open(form url.Values) (code string, key *http.Cookie) {
 	s.t.Helper()
 	r := s.do("POST", "/en/room/open", form)
-	code, ok := strings.CutSuffix(r.Header.Get("Location"), "/drive")
+	code, _, ok := strings.Cut(r.Header.Get("Location"), "/drive")
 	if r.StatusCode != http.StatusSeeOther || !ok || len(r.Cookies()) != 1 {
 		s.t.Fatalf("opening a room: status %d, location %q, cookies %v", r.StatusCode, r.Header.Get("Location"), r.Cookies())
 	}

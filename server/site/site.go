@@ -12,6 +12,8 @@ import (
 	"lockstep/server/habits"
 	"lockstep/server/internal/checking/exploreapi"
 	"lockstep/server/internal/classroom/classes"
+	"lockstep/server/internal/classroom/laptop"
+	"lockstep/server/internal/course/talks"
 	"lockstep/server/internal/livepage"
 	"lockstep/server/internal/ratelimit"
 	"lockstep/server/internal/storage/datafolder"
@@ -53,6 +55,9 @@ type Config struct {
 	Model    *model.Tutor        // the Ask panel's language model; nil for none
 
 	Demos *livepage.Host // runs live demos in rooms; nil for none
+
+	Talks  []*talks.Talk  // those that a room can open with
+	Laptop *laptop.Laptop // nil except under lockstep teach
 
 	AskLimiter *ratelimit.Limiter // limits the "Ask" panel's questions per address; nil for no limit
 

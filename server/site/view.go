@@ -39,6 +39,7 @@ type view struct {
 	Score        *scoreView // set in the last lesson of a part
 	Room         *roomView  // set on the pages of a room
 	Join         *joinView
+	Teach        *teachView
 	Class        *classView
 	Classes      bool // this server has classes
 	HasRooms     bool // this server has rooms
@@ -94,5 +95,5 @@ func (v *view) translationsOf(l *lesson.Lesson) (list []translation) {
 
 // WarnsUnsaved reports whether the page opens a room, a class or sync that the server cannot save.
 func (v *view) WarnsUnsaved() bool {
-	return v.losesData && (v.Main == "class" || v.Main == "progress" || v.Room != nil && v.Room.Role == "drive")
+	return v.losesData && (v.Main == "class" || v.Main == "teach" || v.Main == "progress" || v.Room != nil && v.Room.Role == "drive")
 }

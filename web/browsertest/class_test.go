@@ -106,10 +106,11 @@ func TestClassTableSortsAndSearches(t *testing.T) {
 	})()`)
 	waitRows := func(want string) { // in every table
 		t.Helper()
-		instructor.wait(fmt.Sprintf(`(tables => tables.length === 4 && tables.every(table =>
+		instructor.wait(fmt.Sprintf(`(tables => tables.length === 2 && tables.every(table =>
 			[...table.querySelectorAll("tbody tr:not([hidden]) th")].map(th => th.textContent).join() === %q))([...document.querySelectorAll(".class-table")])`, want))
 	}
 	waitRows("Learner 9,Learner 10,Zoë")
+	instructor.wait(`document.querySelector("#class-results h2").id === "missed" && document.querySelectorAll("td[data-lesson], td[data-task]").length === 3`)
 	instructor.activate(`[data-sort="lessons"]`)
 	waitRows("Zoë,Learner 9,Learner 10")
 	instructor.activate(`[data-sort="lessons"]`)

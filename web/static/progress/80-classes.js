@@ -150,10 +150,11 @@
     list,
     post,
     leave,
-    async join(code, nickname) {
+    async join(code, nickname, room) {
       for (const filler of [" ".repeat(1000), null]) save("lockstep.class.probe", filler); // a row without its token could not be erased
-      remember(await post("join", { code, nickname }));
-      await enqueue(reportAll);
+      remember(await post("join", { code, nickname, room }));
+      const sent = enqueue(reportAll);
+      if (!room) await sent; // in a room, a vote may be waiting
     },
     async adopt(membership) {
       remember(membership);

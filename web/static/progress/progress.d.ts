@@ -151,7 +151,8 @@ declare var lockstepProgress: {
   /** Failures have the server's error code as their message and its sentence as their cause. */
   classes: {
     list(): ClassMembership[];
-    join(code: string, nickname: string): Promise<void>;
+    /** Without the class's code, `room` names a room that invites its viewers to the class. */
+    join(code: string, nickname: string, room?: string): Promise<void>;
     /** Continues a row that another browser has joined. */
     adopt(membership: ClassMembership): Promise<void>;
     /** Resolves once any memberships that only the cookies held are in the list. */

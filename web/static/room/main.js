@@ -29,6 +29,7 @@ import "./custom-question.js";
 import "./demo.js";
 import "./task.js";
 import "./saved-answers.js";
+import "./invitation.js";
 import "./guide.js";
 import "./chart.js";
 import "./ballot.js";

@@ -5,13 +5,14 @@ import (
 	"io/fs"
 	"strings"
 
+	"lockstep/server/internal/course/talks"
 	"lockstep/server/playground"
 )
 
 // OnlyAdds reports whether the folder leaves the built-in course as it was released:
 // no file replaces a built-in one or gives a built-in sample a driver. The built-in course then
-// needs no second check, because the tests have checked it. The playground's list does not count,
-// because it changes no run.
+// needs no second check, because the tests have checked it. The lists of the playground and of
+// the talks do not count, because they change no run.
 func (f FS) OnlyAdds(builtIn fs.FS) bool {
 	errAffected := errors.New("a user's file affects the built-in course")
 	err := fs.WalkDir(builtIn, ".", func(file string, entry fs.DirEntry, err error) error {
@@ -25,7 +26,7 @@ func (f FS) OnlyAdds(builtIn fs.FS) bool {
 			return nil
 		}
 		sample, isCode := strings.CutPrefix(file, "code/")
-		if file != playground.File && f.mayExist(file) || isCode && f.mayExist("code/drivers/"+sample) {
+		if file != playground.File && file != talks.File && f.mayExist(file) || isCode && f.mayExist("code/drivers/"+sample) {
 			return errAffected
 		}
 		return nil

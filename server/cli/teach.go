@@ -1,0 +1,208 @@
+package cli
+
+import (
+	"bufio"
+	"context"
+	"crypto/rand"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+
+	"github.com/alecthomas/kong"
+
+	"lockstep/server/internal/classroom/laptop"
+	"lockstep/server/internal/errno"
+	"lockstep/server/real"
+)
+
+const (
+	sparePorts  = 10            // how many ports after the default one teach tries
+	addressFile = "address.txt" // in the data folder; see [laptop.Network]
+)
+
+// teachCommand is serve with a laptop's defaults. The commands struct sets those of the flags.
+type teachCommand struct {
+	serveCommand `embed:""`
+}
+
+// teaching is the part of a running server that only teach has.
+type teaching struct {
+	anyPort     bool // nothing depends on the port, so a busy one can be replaced
+	defaultData bool // the data folder is not the user's choice
+	busyPort    int  // the port that was replaced, or 0
+
+	*laptop.Laptop // set by start
+}
+
+func (*teachCommand) Help() string {
+	return "It is serve with a laptop's defaults: other devices can connect, the data is kept in your own configuration folder, " +
+		"and the browser that it opens may start live demos. Set BROWSER to choose that browser."
+}
+
+func (c *teachCommand) Run(env *environment, parsed *kong.Context) error {
+	given := func(flag string) bool {
+		return os.Getenv("LOCKSTEP_"+strings.ToUpper(flag)) != "" || slices.ContainsFunc(parsed.Path, func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == flag })
+	}
+	c.teaching = &teaching{anyPort: !given("addr") && c.PublicURL == "", defaultData: c.Data == ""}
+	if host, _, err := net.SplitHostPort(c.Addr); err == nil && !slices.Contains([]string{"", "0.0.0.0", "::", "localhost", "127.0.0.1", "::1"}, host) {
+		return usagef("--addr: %q: teach must also answer at localhost; leave out the host, and choose the phones' address on the page or with --public-url", c.Addr)
+	}
+	if c.Redis != "" && !given("demos") {
+		c.Demos = false
+	}
+	if c.Data == "" {
+		var err error
+		if c.Data, err = userDataFolder(); err != nil {
+			fmt.Fprintf(env.stderr, "lockstep: warning: cannot use your own folder: %s\n", escape(err.Error()))
+		}
+	}
+	return c.serveCommand.Run(env)
+}
+
+// userDataFolder creates the folder in which teach keeps its data by default.
+func userDataFolder() (string, error) {
+	config, err := os.UserConfigDir()
+	if err != nil {
+		return "", err
+	}
+	folder := filepath.Join(config, "lockstep")
+	if err := os.MkdirAll(folder, 0o700); err != nil {
+		return "", err
+	}
+	return folder, nil
+}
+
+// freeAddr returns addr or, if its port is in use, the first spare one that is not.
+func (t *teaching) freeAddr(addr string) string {
+	host, text, _ := net.SplitHostPort(addr)
+	first, err := strconv.Atoi(text)
+	if !t.anyPort || err != nil {
+		return addr
+	}
+	for port := first; port <= first+sparePorts; port++ {
+		// macOS and Windows let a server on all interfaces share a port with one on loopback,
+		// which would then receive the ticket.
+		if slices.ContainsFunc([]string{host, "127.0.0.1", "::1"}, func(host string) bool { return isTaken(host, port) }) {
+			continue
+		}
+		if port != first {
+			t.busyPort = first
+		}
+		return net.JoinHostPort(host, strconv.Itoa(port))
+	}
+	return addr
+}
+
+func isTaken(host string, port int) bool {
+	l, err := net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(port)))
+	if err == nil {
+		l.Close()
+	}
+	return errno.Is(err, syscall.EADDRINUSE) || errno.Is(err, syscall.EACCES) // Windows reserves ranges of ports
+}
+
+func (t *teaching) start(c *serveCommand, s *services, listener net.Listener) {
+	bound := listener.Addr().(*net.TCPAddr)
+	network := &laptop.Network{Scheme: "http", Port: uint16(bound.Port), Log: s.log}
+	if s.options.tls != nil {
+		network.Scheme = "https"
+	}
+	if bound.IP.IsUnspecified() {
+		network.List = laptop.Addresses
+	}
+	if s.options.public != nil {
+		network.Public = strings.TrimSuffix(s.options.public.String(), "/") + "/"
+	}
+	if c.Data != "" && !s.storage.inMemory {
+		network.File = filepath.Join(c.Data, addressFile)
+	}
+	key := rand.Text()
+	if s.demos != nil {
+		key = s.demos.Key()
+	}
+	t.Laptop = laptop.New(key, network)
+}
+
+// announce says where the server and its data are, and what works. It never prints the key.
+func (t *teaching) announce(out io.Writer, data string, s *services) {
+	say := func(format string, args ...any) { fmt.Fprintln(out, escape(fmt.Sprintf(format, args...))) }
+	if t.busyPort != 0 {
+		say("Port %d is in use, so it took %d. To choose a port, add --addr :PORT.", t.busyPort, t.Port)
+	}
+	switch url := t.URL(); {
+	case url != "":
+		say("Phones join at %s, and anyone on this network can reach it. If a phone cannot, allow port %d in your firewall.", url, t.Port)
+	case t.List == nil:
+		say("Phones cannot join, because --addr names only this computer. To let them, use --addr :%d.", t.Port)
+	default:
+		say("Phones cannot join yet, because this computer has no network. Join their Wi-Fi or a hotspot, and reload the page.")
+	}
+	if former := t.Former(); former != "" {
+		say("The address was %s last time, and phones remember their class per address. To keep one address, give a stable name with --public-url.", former)
+	}
+	switch {
+	case s.storage.redis != nil:
+		say("Rooms and classes are kept in Redis.")
+	case s.storage.inMemory:
+		say("Rooms and classes will be lost when it stops. To keep them, name a writable folder with --data.")
+	default:
+		say("Rooms and classes are kept in %s", data)
+	}
+	switch _, err := real.Program(); {
+	case s.demos == nil:
+		say("Live demos are off.")
+	case err != nil:
+		say("Talks offer the simulated shop in place of their live demos, because %v.", err)
+	default:
+		say("Live demos are on.")
+	}
+}
+
+// offerTickets opens the browser with a ticket, and prints another for each line of input. stop
+// returns once nothing more is printed.
+func (t *teaching) offerTickets(env *environment, address string) (stop func()) {
+	link := func() string {
+		url := address + "teach#" + t.NewTicket()
+		fmt.Fprintf(env.stdout, "\nChoose a talk at %s\nThis link works once, for two minutes, and only on this computer. Press Enter for another.\n", url)
+		flushOutput(env.stdout)
+		return url
+	}
+	ctx, cancel := context.WithCancel(env.ctx)
+	opened, entered := make(chan error, 1), make(chan struct{})
+	first := link()
+	go func() { opened <- openBrowser(first) }()
+	go func() { // a read cannot be interrupted, so this may outlive the server
+		allowBackgroundRead()
+		for lines := bufio.NewScanner(env.stdin); lines.Scan(); {
+			select {
+			case entered <- struct{}{}:
+			case <-ctx.Done():
+				return
+			}
+		}
+	}()
+	var printing sync.WaitGroup
+	printing.Go(func() {
+		for {
+			select {
+			case <-entered:
+				link()
+			case err := <-opened:
+				if err != nil {
+					fmt.Fprintf(env.stdout, "No browser opened (%s), so open the link yourself.\n", escape(err.Error()))
+					flushOutput(env.stdout)
+				}
+			case <-ctx.Done():
+				return
+			}
+		}
+	})
+	return func() { cancel(); printing.Wait() }
+}

@@ -1,0 +1,219 @@
+// Package talks reads the ready-made talks: lessons in order, each with a choice of its rows. A row
+// is a slide, a poll or a live demo.
+package talks
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"io/fs"
+	"slices"
+	"strconv"
+
+	"lockstep/sim/strictyaml"
+	"lockstep/web/phrase"
+)
+
+// File defines the talks.
+const File = "talks.yaml"
+
+const (
+	maxFileSize = 256 << 10
+	maxMinutes  = 600
+)
+
+// Talk is a lecture that a room can open with.
+type Talk struct {
+	ID           string
+	Minutes      int // 0 if unknown
+	Title, About Text
+	Parts        []Part
+	BuiltIn      bool
+
+	at strictyaml.Value
+}
+
+// Part is one lesson of a talk.
+type Part struct {
+	Lesson string
+
+	only, skip []name // only is nil if the part starts from the lesson's usual rows
+	notes      []note
+	at         strictyaml.Value
+}
+
+// name is a row's name, and its place in the file.
+type name struct {
+	text string
+	at   strictyaml.Value
+}
+
+type note struct {
+	name
+	say Text
+}
+
+// Text holds a string's translations, by language.
+type Text map[string]string
+
+// In returns the translation for a language, or else the English text.
+func (t Text) In(lang string) string { return cmp.Or(t[lang], t[phrase.Languages[0]]) }
+
+// Errorf returns an error at the talk's line.
+func (t *Talk) Errorf(format string, args ...any) error { return t.at.Errorf(format, args...) }
+
+// Load returns the talks of builtIn, which may be nil, with those that tree adds or replaces by ID.
+// It leaves out invalid talks, and returns the rest along with their errors.
+func Load(builtIn, tree fs.FS) (list []*Talk, err error) {
+	if builtIn != nil {
+		if list, err = read(builtIn); err != nil {
+			return nil, err
+		}
+		for _, t := range list {
+			t.BuiltIn = true
+		}
+		if sameFile(builtIn, tree) {
+			return list, nil
+		}
+	}
+	own, err := read(tree)
+	for _, t := range own {
+		if i := index(list, t.ID); i >= 0 {
+			list[i] = t
+		} else {
+			list = append(list, t)
+		}
+	}
+	return list, err
+}
+
+func sameFile(a, b fs.FS) bool {
+	first, err := fs.ReadFile(a, File)
+	second, otherErr := fs.ReadFile(b, File)
+	return err == nil && otherErr == nil && bytes.Equal(first, second)
+}
+
+// Find returns the talk with an ID, or nil.
+func Find(list []*Talk, id string) *Talk {
+	if i := index(list, id); i >= 0 {
+		return list[i]
+	}
+	return nil
+}
+
+func index(list []*Talk, id string) int {
+	return slices.IndexFunc(list, func(t *Talk) bool { return t.ID == id })
+}
+
+// Notes returns what the talks give the presenter to say about a lesson's slides, by the slide's name.
+// A room does not store its talk, so they apply wherever the lesson is presented. Later talks win.
+func Notes(list []*Talk, lesson, lang string) map[string]string {
+	notes := make(map[string]string)
+	for _, t := range list {
+		for _, p := range t.Parts {
+			for _, n := range p.notes {
+				if p.Lesson == lesson {
+					notes[n.text] = n.say.In(lang)
+				}
+			}
+		}
+	}
+	return notes
+}
+
+func read(fsys fs.FS) (list []*Talk, _ error) {
+	root, err := strictyaml.ReadLargeFile(fsys, File, maxFileSize)
+	if errors.Is(err, fs.ErrNotExist) || err == nil && root.IsNull() {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	var problems []error
+	err = root.Each("[{id: week-1, title: Week 1, lessons: [{lesson: the-first-lock}]}]", func(v strictyaml.Value) error {
+		switch t, err := readTalk(v); {
+		case err != nil:
+			problems = append(problems, err)
+		case index(list, t.ID) >= 0:
+			problems = append(problems, v.Errorf("another talk has the id %q; rename one", t.ID))
+		default:
+			list = append(list, t)
+		}
+		return nil
+	})
+	return list, errors.Join(append(problems, err)...)
+}
+
+func readTalk(v strictyaml.Value) (*Talk, error) {
+	t := &Talk{at: v}
+	err := v.Fields(map[string]strictyaml.Reader{
+		"id":      strictyaml.Into(&t.ID, strictyaml.Identifier),
+		"minutes": strictyaml.Into(&t.Minutes, parseMinutes),
+		"title":   t.Title.read,
+		"about":   t.About.read,
+		"lessons": func(v strictyaml.Value) error { return v.Each("[{lesson: the-first-lock}]", t.readPart) },
+	}, "id", "title", "lessons")
+	if err == nil && len(t.Parts) == 0 {
+		err = v.Errorf("lessons: name at least one, such as [{lesson: the-first-lock}]")
+	}
+	return t, err
+}
+
+func parseMinutes(text string) (int, error) {
+	n, err := strconv.Atoi(text)
+	if err != nil || n < 1 || n > maxMinutes {
+		return 0, errors.New("expected a whole number from 1 to " + strconv.Itoa(maxMinutes))
+	}
+	return n, nil
+}
+
+func (t *Talk) readPart(v strictyaml.Value) error {
+	var p Part
+	readLesson := func(v strictyaml.Value) (err error) {
+		p.at = v
+		p.Lesson, err = v.Text()
+		return err
+	}
+	var err error
+	if v.IsString() {
+		err = readLesson(v)
+	} else {
+		err = v.Fields(map[string]strictyaml.Reader{"lesson": readLesson, "only": intoNames(&p.only), "skip": intoNames(&p.skip), "notes": p.readNotes}, "lesson")
+	}
+	if err == nil && slices.ContainsFunc(t.Parts, func(other Part) bool { return other.Lesson == p.Lesson }) {
+		err = p.at.Errorf("%q: a talk can have a lesson only once; remove one entry", p.Lesson)
+	}
+	t.Parts = append(t.Parts, p)
+	return err
+}
+
+func intoNames(list *[]name) strictyaml.Reader {
+	return func(v strictyaml.Value) error {
+		*list = []name{}
+		return v.Each(`[~title, "demo:failover"]`, func(v strictyaml.Value) error {
+			text, err := v.Text()
+			*list = append(*list, name{text, v})
+			return err
+		})
+	}
+}
+
+func (p *Part) readNotes(v strictyaml.Value) error {
+	return v.Entries("{~title: Welcome the class.}", func(row string, v strictyaml.Value) error {
+		n := note{name: name{row, v}}
+		err := n.say.read(v)
+		p.notes = append(p.notes, n)
+		return err
+	})
+}
+
+func (t *Text) read(v strictyaml.Value) error {
+	*t = make(Text)
+	known := make(map[string]strictyaml.Reader)
+	for _, lang := range phrase.Languages {
+		known[lang] = strictyaml.Set(func(text string) error {
+			(*t)[lang] = text
+			return nil
+		})
+	}
+	return v.Translations(known, phrase.Languages[0])
+}

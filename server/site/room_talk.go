@@ -1,0 +1,91 @@
+package site
+
+import (
+	"html/template"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/course/deck"
+	"lockstep/server/internal/course/livedemo"
+	"lockstep/server/internal/course/talks"
+	"lockstep/server/lesson"
+	"lockstep/server/room"
+)
+
+// nextLessonPrefix starts the name with which a lesson's outline leads to another lesson.
+const nextLessonPrefix = "then:"
+
+// opening is what a new room starts with.
+type opening struct {
+	room.Topic                         // the scenes and questions of all its lessons
+	outlines   map[int]map[string]bool // of a talk's lessons, by their first scene
+}
+
+// talk returns the opening of a talk. ok is false if the talk or one of its lessons is unknown.
+func (c *roomContent) talk(lang, id string) (o opening, ok bool) {
+	t := talks.Find(c.talks, id)
+	if t == nil {
+		return o, false
+	}
+	o.outlines = make(map[int]map[string]bool)
+	for i, part := range t.Parts {
+		topic, ok := c.topic(lang, "", "", part.Lesson)
+		if !ok {
+			return o, false
+		}
+		l, _ := c.course.Lesson(lang, part.Lesson)
+		outline := c.outlineOf(lang, l, topic, part.Choice(l))
+		if i+1 < len(t.Parts) {
+			outline[nextLessonPrefix+t.Parts[i+1].Lesson] = true
+		}
+		if i == 0 {
+			o.Slide = topic.Slide
+		}
+		first := len(o.Scenes)
+		o.outlines[first], o.Scenes = outline, append(o.Scenes, topic.Scenes...)
+		for _, q := range topic.Questions {
+			q.Scene += first
+			o.Questions = append(o.Questions, q)
+		}
+	}
+	return o, true
+}
+
+// outlineOf returns a talk's choice of a lesson's rows under the names that a room stores. It lists
+// the rows that differ from the default, and the demos, whose default depends on the server.
+func (c *roomContent) outlineOf(lang string, l *lesson.Lesson, topic room.Topic, choice map[string]bool) map[string]bool {
+	outline := make(map[string]bool)
+	set := func(row roomSlide, name string) {
+		if chosen, known := choice[name]; known && chosen == row.Folded {
+			outline[strings.TrimSuffix(row.Key+"@"+row.Mark, "@")] = chosen
+		}
+	}
+	slides, _ := c.slides(&roomRequest{lang: lang, roomLang: lang, scenes: topic.Scenes, questions: topic.Questions}, "")
+	for _, row := range slides {
+		set(row, row.ID)
+	}
+	for _, q := range (&room.State{Questions: topic.Questions}).WholeQuestions() {
+		set(pollRow(lang, l, &q), blockID(l, &q))
+	}
+	for _, demo := range livedemo.Names() {
+		if name := talks.DemoPrefix + demo; choice[name] || slices.Contains(l.LiveDemos, demo) {
+			outline[name] = choice[name]
+		}
+	}
+	return outline
+}
+
+// addTalkNotes puts the talks' notes on a lesson's slides before the lesson's own.
+func (c *roomContent) addTalkNotes(v *roomRequest, rows []roomSlide) {
+	notes := talks.Notes(c.talks, v.lesson(), v.lang)
+	for i, row := range rows {
+		if text := notes[row.ID]; text != "" {
+			rows[i].Notes = template.HTML("<p>"+template.HTMLEscapeString(text)+"</p>") + row.Notes
+		}
+	}
+}
+
+// hasSlides reports whether a talk's choice includes any of a lesson's slides.
+func hasSlides(l *lesson.Lesson, choice map[string]bool) bool {
+	return l.IsRounds || slices.ContainsFunc(l.Slides.Deck, func(s deck.Slide) bool { return choice[s.ID] })
+}

@@ -1,0 +1,191 @@
+package site
+
+import (
+	"html/template"
+	"net/http"
+	"time"
+
+	"lockstep/server/internal/classroom/classes"
+	"lockstep/server/internal/classroom/laptop"
+	"lockstep/server/internal/course/livedemo"
+	"lockstep/server/internal/course/rounds"
+	"lockstep/server/internal/course/talks"
+	"lockstep/server/room"
+	"lockstep/server/rooms"
+	"lockstep/web/phrase"
+)
+
+// teachPage lists the talks that a room can open with. Under lockstep teach, it also redeems the
+// ticket, and lets that browser choose the address at which phones join.
+type teachPage struct {
+	content *roomContent
+	rooms   Rooms
+	classes *classes.Service // nil if the server has no classes
+	demos   *roomDemos       // nil if it runs no demos
+	laptop  *laptop.Laptop   // nil except under lockstep teach
+	csrf    *http.CrossOriginProtection
+	layout  *pageLayout
+	errors  *errorPages
+
+	template *template.Template // set by register
+}
+
+// teachView is the data for teach.html.
+type teachView struct {
+	Talks   []talkCard
+	Lessons []topicChoice
+	Rooms   []openRoom // those that this browser has opened
+	Classes []*classes.Managed
+	Class   string // the code of the selected one
+
+	Demos   string       // the key of the phrase that says whether live demos can start
+	Network *networkView // only for the ticket's browser
+	Ticket  bool         // the page can redeem a ticket
+}
+
+type talkCard struct {
+	ID, Title, About string
+	Minutes          int
+	Items            []talkItem
+}
+
+type talkItem struct {
+	Title string
+	Live  bool
+}
+
+type openRoom struct {
+	Code  room.Code
+	Title string
+}
+
+type networkView struct {
+	URL, Former string // see [laptop.Network]
+	Options     []laptop.Option
+}
+
+// Short returns a URL as the projector shows it.
+func (*networkView) Short(url string) string { return displayURL(url) }
+
+func (p *teachPage) register(mux *http.ServeMux) (err error) {
+	if p.template, err = parseTemplates("teach.html"); err != nil {
+		return err
+	}
+	mux.HandleFunc("GET /teach", func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Vary", "Accept-Language")
+		redirect(w, r, preferredLang(r)+"/teach", http.StatusFound)
+	})
+	for _, lang := range phrase.Languages {
+		mux.HandleFunc("GET /"+lang+"/teach", p.serve)
+		if p.laptop != nil {
+			mux.HandleFunc("POST /"+lang+"/teach", p.serveForm)
+		}
+	}
+	return nil
+}
+
+func (p *teachPage) serve(w http.ResponseWriter, r *http.Request) {
+	lang := langOf(r)
+	x := &teachView{
+		Lessons: presentableLessons(p.content.course, lang), Rooms: p.openRooms(r), Classes: taughtClasses(p.classes, r),
+		Class: r.FormValue("class"), Demos: p.demoStatus(r), Ticket: p.laptop != nil,
+	}
+	for _, t := range p.content.talks {
+		if card, ok := p.card(lang, t); ok {
+			x.Talks = append(x.Talks, card)
+		}
+	}
+	if p.isInstructor(r) {
+		x.Network = &networkView{URL: p.laptop.URL(), Former: p.laptop.Former(), Options: p.laptop.Options()}
+	}
+	v := p.layout.view(lang, "teach")
+	v.Main, v.Teach, v.Title = "teach", x, v.Say("site.teach")+" · Lockstep"
+	serveUncached(w, p.template, v, http.StatusOK)
+}
+
+func (p *teachPage) isInstructor(r *http.Request) bool {
+	return p.laptop != nil && p.laptop.Admits(r, demoKeyOf(r))
+}
+
+// serveForm redeems a ticket, or sets the address for phones.
+func (p *teachPage) serveForm(w http.ResponseWriter, r *http.Request) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxKeyForm)
+	switch ticket := r.PostFormValue("ticket"); {
+	case p.csrf.Check(r) != nil:
+	case ticket != "":
+		if key, ok := p.laptop.Redeem(r, ticket); ok {
+			setDemoKey(w, r, key)
+			w.WriteHeader(http.StatusNoContent)
+			return
+		}
+	case p.isInstructor(r):
+		p.laptop.Choose(r.PostFormValue("address")) // if the computer has lost that address, the page shows the others
+		seeOther(w, "teach")
+		return
+	}
+	p.errors.serve(w, r, http.StatusForbidden)
+}
+
+func (p *teachPage) demoStatus(r *http.Request) string {
+	switch {
+	case p.laptop != nil && !p.isInstructor(r):
+		return "site.teach.no-ticket"
+	case p.demos == nil:
+		return "site.teach.demos.off"
+	case p.demos.lacksRedis():
+		return "room.refused." + string(noRedisRefusal())
+	case !p.demos.hasKey(r):
+		return "site.teach.demos.key"
+	}
+	return "site.teach.demos.on"
+}
+
+// card describes a talk. ok is false if the course lacks one of its lessons.
+func (p *teachPage) card(lang string, t *talks.Talk) (card talkCard, ok bool) {
+	card = talkCard{ID: t.ID, Title: t.Title.In(lang), About: t.About.In(lang), Minutes: t.Minutes}
+	for _, part := range t.Parts {
+		l, ok := p.content.course.Lesson(lang, part.Lesson)
+		if !ok {
+			return card, false
+		}
+		choice := part.Choice(l)
+		if game := rounds.Of(l); game != nil && len(t.Parts) == 1 {
+			for _, round := range game.Rounds {
+				card.Items = append(card.Items, talkItem{Title: round.Title})
+			}
+		} else if hasSlides(l, choice) {
+			card.Items = append(card.Items, talkItem{Title: l.Title})
+		}
+		for _, demo := range livedemo.Names() {
+			if choice[talks.DemoPrefix+demo] {
+				card.Items = append(card.Items, talkItem{p.content.phrases[lang].Say("room.demo.name." + demo), true})
+			}
+		}
+	}
+	return card, true
+}
+
+// openRooms returns the browser's own rooms that have not ended.
+func (p *teachPage) openRooms(r *http.Request) (list []openRoom) {
+	all, ok := p.rooms.(*rooms.Rooms)
+	if !ok {
+		return nil
+	}
+	for _, owned := range all.Owned(r) {
+		var scene *room.Scene
+		err := owned.Inspect(r.Context(), func(state *room.Room, now time.Time) {
+			if s := state.State(now); !state.HasEnded() {
+				scene = new(s.Scenes[s.Topic])
+			}
+		})
+		if err != nil || scene == nil {
+			continue
+		}
+		if l, ok := p.content.course.Lesson(langOf(r), scene.Lesson); ok {
+			list = append(list, openRoom{owned.Code(), l.Title})
+		} else {
+			list = append(list, openRoom{owned.Code(), p.content.sceneTitle(langOf(r), scene)})
+		}
+	}
+	return list
+}
