@@ -31,6 +31,17 @@ var Merged = map[string]string{
 	"upgrading":          "hosting",
 }
 
+// formerAnchors lists, by page and heading, the released anchors whose subject that heading now covers.
+var formerAnchors = map[string]map[string][]string{
+	"teach-a-class": {
+		"start":            {"1-start-a-server"},
+		"give-the-talk":    {"3-open-a-room", "4-present-the-lesson", "4-present-the-overview", "6-continue-with-redlock"},
+		"rounds-and-polls": {"open-with-the-rounds"},
+		"live-demos":       {"5-show-a-real-failover"},
+		"keep-the-results": {"2-create-a-class", "5-collect-the-results", "7-collect-the-results"},
+	},
+}
+
 // Page is one rendered topic.
 type Page struct {
 	Slug  string // path below /docs/; empty for the index
@@ -52,6 +63,7 @@ func Load(files fs.FS) ([]Page, error) {
 			return nil, fmt.Errorf("manual: %s: %w", names[i], err)
 		}
 		page.Slug = slug(names[i])
+		page.HTML = withAnchors(page.HTML, formerAnchors[page.Slug])
 		pages = append(pages, page)
 		for _, name := range links {
 			if !slices.Contains(names, name) {
@@ -60,6 +72,18 @@ func Load(files fs.FS) ([]Page, error) {
 		}
 	}
 	return pages, nil
+}
+
+// withAnchors puts an empty element for each former anchor into its heading.
+func withAnchors(html template.HTML, former map[string][]string) template.HTML {
+	text := string(html)
+	for heading, anchors := range former {
+		tagEnd := ` id="` + heading + `">`
+		for _, anchor := range anchors {
+			text = strings.Replace(text, tagEnd, tagEnd+`<span id="`+anchor+`"></span>`, 1)
+		}
+	}
+	return template.HTML(text)
 }
 
 func slug(file string) string {
