@@ -28,7 +28,7 @@ const scenarioID = "failover"
 // crash is triggered by an event, the first client's read or the key's replication, so
 // that their order is fixed.
 const (
-	faultsUnreplicated = `[{at: 0s, partition: {cut: [[n1], [n2]], oneway: true}},` +
+	faultsUnreplicated = `[{at: 0s, partition: {cut: [[n1], [n2]]}},` +
 		` {when: {kind: read, who: A}, crash: {node: n1, data: lose}}]`
 	faultsReplicated = `[{when: {kind: replicate, node: n2}, crash: {node: n1, data: lose}}]`
 )

@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/server/internal/scratch"
 	"lockstep/server/real"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -43,7 +42,7 @@ type deployment struct {
 	relay            *real.Relay // carries the replication stream
 	sentinels        []*real.Process
 	watch            real.Watch
-	folders          []*scratch.Folder // of the sentinels, which keep their state in a file
+	disks            []*disk // of the primary, the replica and the sentinels, in that order
 
 	conns  []*conn
 	cancel context.CancelFunc
@@ -53,7 +52,7 @@ type deployment struct {
 func deploy(ctx context.Context, c *world.Config) (*deployment, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	d := &deployment{cancel: cancel}
-	for _, start := range []func(context.Context, *world.Config) error{d.startServers, d.startSentinels, d.awaitDiscovery} {
+	for _, start := range []func(context.Context, *world.Config) error{d.makeDisks, d.startServers, d.startSentinels, d.awaitDiscovery} {
 		if err := start(ctx, c); err != nil {
 			d.close()
 			return nil, err
@@ -62,17 +61,23 @@ func deploy(ctx context.Context, c *world.Config) (*deployment, error) {
 	return d, nil
 }
 
+// makeDisks creates a folder for each process.
+func (d *deployment) makeDisks(_ context.Context, c *world.Config) (err error) {
+	d.disks, err = newDisks(len(c.Nodes))
+	return err
+}
+
 // startServers starts the primary and its replica, with the relay between them.
 func (d *deployment) startServers(ctx context.Context, _ *world.Config) (err error) {
 	timeoutConfig := []string{"repl-timeout", strconv.Itoa(int(longTimeout.Seconds()))}
-	if d.primary, err = real.Server(ctx, real.Settings{Config: timeoutConfig}); err != nil {
+	if d.primary, err = d.disks[0].startNode(ctx, real.Settings{Config: timeoutConfig}); err != nil {
 		return err
 	}
 	if d.relay, err = real.NewRelay(ctx, d.primary.Addr()); err != nil {
 		return err
 	}
 	replicaConfig := append(timeoutConfig, "replicaof", "127.0.0.1 "+strconv.Itoa(d.relay.Port()))
-	if d.replica, err = real.Server(ctx, real.Settings{Config: replicaConfig}); err != nil {
+	if d.replica, err = d.disks[1].startNode(ctx, real.Settings{Config: replicaConfig}); err != nil {
 		return err
 	}
 	// Start the replica before the sentinels: they list the primary's replicas on startup,
@@ -90,12 +95,6 @@ func (d *deployment) startSentinels(ctx context.Context, c *world.Config) error 
 		if c.Nodes[i].Role != trace.RoleSentinel {
 			continue
 		}
-		folder, err := scratch.New()
-		if err != nil {
-			return err
-		}
-		fmt.Fprintln(folder.Output, c.Nodes[i].ID) // a folder without output never counts as abandoned
-		d.folders = append(d.folders, folder)
 		p, err := d.startSentinel(ctx, len(d.sentinels), real.Settings{})
 		if err != nil {
 			return err
@@ -105,9 +104,11 @@ func (d *deployment) startSentinels(ctx context.Context, c *world.Config) error 
 	return nil
 }
 
+func (d *deployment) sentinelDisk(i int) *disk { return d.disks[2+i] }
+
 // startSentinel starts the sentinel with an index, from its own file if it has run before.
 func (d *deployment) startSentinel(ctx context.Context, i int, s real.Settings) (*real.Process, error) {
-	s.Config = []string{"dir", d.folders[i].Path}
+	s.Config = []string{"dir", d.sentinelDisk(i).folder.Path}
 	return real.Sentinel(ctx, d.watch, s)
 }
 
@@ -139,9 +140,7 @@ func (d *deployment) close() {
 		d.relay.Close()
 	}
 	wg.Wait()
-	for _, folder := range d.folders {
-		folder.Remove()
-	}
+	removeDisks(d.disks)
 }
 
 func (d *deployment) processes() (list []*real.Process) {

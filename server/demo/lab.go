@@ -45,6 +45,7 @@ type Lab struct {
 	key     string // the lock
 	polling sync.WaitGroup
 	pair    *replicaPair // nil for independent nodes
+	disks   []*disk      // of independent nodes
 
 	prediction prediction
 	guide      func(situation) labStep // the step to suggest to a presenter
@@ -248,6 +249,7 @@ func (l *Lab) Close() (verdict string) {
 	}
 	l.operating.Unlock()
 	l.polling.Wait()
+	removeDisks(l.disks)
 	if l.pair != nil {
 		l.pair.close()
 	}

@@ -116,10 +116,10 @@ func (p *replicaPair) start() (err error) {
 	if p.watcher, err = watchSentinels(l.ctx, l, d); err != nil {
 		return err
 	}
-	p.addNode(firstPrimary, d.primary, d.replica)
-	p.addNode(firstReplica, d.replica, d.primary)
+	p.addNode(firstPrimary, d.disks[0], d.primary, d.replica)
+	p.addNode(firstReplica, d.disks[1], d.replica, d.primary)
 	for i, sentinel := range p.watcher.sentinels {
-		l.addServer(string(sentinel.name), d.sentinels[i], func(s real.Settings) (*real.Process, error) { return d.startSentinel(l.ctx, i, s) })
+		l.addServer(string(sentinel.name), d.sentinels[i], d.sentinelDisk(i), func(s real.Settings) (*real.Process, error) { return d.startSentinel(l.ctx, i, s) })
 		p.configure(string(sentinel.name))
 	}
 	p.agreed.Store(firstPrimary)
@@ -150,8 +150,8 @@ func (p *replicaPair) script() []labStep {
 func (p *replicaPair) switched() bool { return p.agreed.Load() == p.lab.elected() }
 
 // addNode adds a node that restarts in the role it last had.
-func (p *replicaPair) addNode(id string, process, peer *real.Process) {
-	p.lab.addServer(id, process, func(s real.Settings) (*real.Process, error) {
+func (p *replicaPair) addNode(id string, d *disk, process, peer *real.Process) {
+	p.lab.addServer(id, process, d, func(s real.Settings) (*real.Process, error) {
 		port := peer.Port()
 		if !p.direct.Load() {
 			port = p.deployment.relay.Port()
@@ -159,7 +159,7 @@ func (p *replicaPair) addNode(id string, process, peer *real.Process) {
 		if p.lab.node(id).Role == trace.RoleReplica {
 			s.Config = []string{"replicaof", "127.0.0.1 " + strconv.Itoa(port), "repl-timeout", strconv.Itoa(int(longTimeout.Seconds()))}
 		}
-		return real.Server(p.lab.ctx, s)
+		return d.startNode(p.lab.ctx, s)
 	})
 }
 
@@ -170,9 +170,10 @@ func (p *replicaPair) block(blocked bool, by string) {
 		return
 	}
 	p.blocked = blocked
-	e := trace.Event{Kind: trace.Fault, What: trace.WhatPartition, By: by, Links: []string{trace.LinkName(firstPrimary, firstReplica)}}
+	links := []string{trace.LinkName(firstPrimary, firstReplica), trace.LinkName(firstReplica, firstPrimary)}
+	e := trace.Event{Kind: trace.Fault, What: trace.WhatPartition, By: by, Links: links}
 	if blocked {
-		p.deployment.relay.Hold()
+		p.deployment.relay.Partition()
 	} else {
 		p.deployment.relay.Release()
 		e.Kind = trace.Heal

@@ -1,7 +1,6 @@
 package demo
 
 import (
-	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,7 +13,7 @@ import (
 
 const (
 	// maxWait is how long the guide asks the room to wait while nothing happens. It allows for three
-	// split votes.
+	// split votes. The wait for a failover is longer by the time that the sentinels take to notice.
 	maxWait = 25 * time.Second
 
 	// maxAborts is the number of aborted failovers after which the guide stops waiting for one. A
@@ -71,16 +70,24 @@ func (p *progress) add(e *trace.Event) {
 func (l *Lab) check(step labStep, s situation) labStep {
 	possible := s.can(step.verb, step.target)
 	waits := step.ready != nil && !step.ready()
+	limit := maxWait
+	if step.name == promotionStep {
+		limit += l.pair.downAfter()
+	}
 	switch {
 	case step.impasse != nil:
-	case waits && time.Since(s.progress.at) > maxWait:
-		return impasse("timeout."+step.name, "time", strconv.Itoa(int(maxWait.Seconds())))
+	case waits && time.Since(s.progress.at) > limit:
+		return impasse("timeout."+step.name, "time", strconv.Itoa(int(limit.Seconds())))
 	case l.server(step.target) != nil && !possible:
 		return l.outOfReach(step.target, step)
 	case step.verb == verbAcquire && step.target == s.progress.gaveUp && !waits:
 		step.impasse = delay("no-reply", "who", step.target).impasse
 		if e := s.progress.refusal; e != nil {
-			step.impasse = impasse("refused", "who", step.target, "node", string(e.Node), "reply", strings.TrimPrefix(e.Reply, "(error) ")).impasse
+			reason, reply := "refused", strings.TrimPrefix(e.Reply, "(error) ")
+			if strings.HasPrefix(reply, "NOREPLICAS") {
+				reason = "no-replicas"
+			}
+			step.impasse = impasse(reason, "who", step.target, "node", string(e.Node), "reply", reply).impasse
 		}
 	}
 	return step
@@ -107,8 +114,8 @@ func (p *replicaPair) checkPrimary(s situation, primary string) labStep {
 		return delay("demoted", "node", primary, "primary", followed)
 	}
 	for _, id := range p.watcher.ids() {
-		if r := l.server(id).latest.Load(); r != nil && s.readable(id) && l.serverAt(r.fields["ip"], r.number("port")) == "" {
-			return impasse("stranger", "node", id, "primary", net.JoinHostPort(r.fields["ip"], r.fields["port"]))
+		if addr := p.strangerOf(id); addr != "" && s.readable(id) {
+			return impasse("stranger", "node", id, "primary", addr)
 		}
 	}
 	return labStep{}
@@ -147,7 +154,7 @@ func (p *replicaPair) awaitFailover(s situation, wait labStep, primary, replica 
 
 // explainAborts adds what the replica reports to the sentinels' reason.
 func (p *replicaPair) explainAborts(s situation, primary, replica string) labStep {
-	staleAfter := int(staleLinkFactor * p.scenario.Replication.DownAfter / trace.Second)
+	staleAfter := int(staleLinkFactor * p.downAfter() / time.Second)
 	reason, args := "aborted", []string{"reason", s.progress.abort, "node", replica, "primary", primary}
 	switch r := p.lab.server(replica).latest.Load(); {
 	case !s.readable(replica):

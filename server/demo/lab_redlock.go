@@ -74,13 +74,17 @@ func (l *Lab) startRedlock(library *scenario.Library, onEvent func(*trace.Event)
 		c.Lock.Nodes = nil // nil selects all of the session's nodes
 		config.Clients = append(config.Clients, live.Client{ID: c.ID, Lock: c.Lock, Job: c.Job})
 	}
-	processes, err := real.Cluster(l.ctx, len(redlockNodes), real.Settings{})
-	if err != nil {
+	if l.disks, err = newDisks(len(redlockNodes)); err != nil {
 		return nil, err
 	}
-	for i, p := range processes {
+	for i, d := range l.disks {
+		start := func(s real.Settings) (*real.Process, error) { return d.startNode(l.ctx, s) }
+		p, err := start(real.Settings{})
+		if err != nil {
+			return nil, err
+		}
 		config.Redis = append(config.Redis, p.Addr())
-		l.addServer(redlockNodes[i], p, func(s real.Settings) (*real.Process, error) { return real.Server(l.ctx, s) })
+		l.addServer(redlockNodes[i], p, d, start)
 	}
 	if err := l.connectManual(config, onEvent); err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"lockstep/internal/analysis/observation"
 	"lockstep/server/internal/livepage/redislog"
 	"lockstep/server/real"
 	"lockstep/sim/trace"
@@ -22,6 +23,7 @@ type labServer struct {
 	conn     atomic.Pointer[conn]         // replaced only under Lab.operating
 	process  atomic.Pointer[real.Process] // the same
 	restart  func(real.Settings) (*real.Process, error)
+	disk     *disk
 	monitor  monitor
 
 	foreign  atomic.Bool             // a process that the lab did not start answers on the port
@@ -50,8 +52,8 @@ func (s *labServer) accepts() bool {
 
 func (s *labServer) pid() string { return strconv.Itoa(s.process.Load().PID()) }
 
-func (l *Lab) addServer(id string, p *real.Process, restart func(real.Settings) (*real.Process, error)) {
-	s := &labServer{id: id, addr: p.Addr(), restart: restart}
+func (l *Lab) addServer(id string, p *real.Process, d *disk, restart func(real.Settings) (*real.Process, error)) {
+	s := &labServer{id: id, addr: p.Addr(), disk: d, restart: restart}
 	s.conn.Store(dial(s.addr))
 	s.process.Store(p)
 	l.servers = append(l.servers, s)
@@ -85,13 +87,14 @@ func (l *Lab) serverAt(host string, port int) string {
 func (l *Lab) operate(s *labServer, verb string) (err error) {
 	e, p := trace.Event{Kind: trace.Fault, Who: s.id}, s.process.Load()
 	var sent string
+	var arguments []string
 	switch verb {
 	case verbBlock, verbUnblock:
 		l.pair.block(verb == verbBlock, "")
 		return nil
 	case verbKill:
 		p.Kill()
-		sent, e.What, e.Data = "SIGKILL", trace.WhatCrash, trace.DataLose
+		sent, e.What, e.Data = "SIGKILL", trace.WhatCrash, s.disk.data()
 	case verbPause:
 		sent, e.What, err = "SIGSTOP", trace.WhatPause, p.Pause()
 	case verbResume:
@@ -103,7 +106,8 @@ func (l *Lab) operate(s *labServer, verb string) (err error) {
 		}
 	case verbRestart:
 		program, _ := real.Program() // the restart reports the same error
-		sent, e.Kind, e.What, e.Data = filepath.Base(program), trace.Heal, trace.WhatRestart, trace.DataLose
+		sent, e.Kind, e.What, e.Data = filepath.Base(program), trace.Heal, trace.WhatRestart, s.disk.data()
+		arguments = s.disk.arguments()
 		if s.accepts() {
 			return errUnavailable // another process has the port, which the next reading records
 		}
@@ -113,9 +117,29 @@ func (l *Lab) operate(s *labServer, verb string) (err error) {
 		return err
 	}
 	s.process.Store(p)
-	l.recordFault(e)
-	l.noteProcess(s, sent, "→", "pid", s.pid())
+	if verb == verbRestart && e.Data != trace.DataLose {
+		s.reconnect()
+		l.recordRestart(s, e, new(l.read(s, resumeTimeout)))
+	} else {
+		l.recordFault(e)
+	}
+	l.noteProcess(s, slices.Concat([]string{sent}, arguments, []string{"→", "pid", s.pid()})...)
 	return nil
+}
+
+// recordRestart records the restart of a node that had data on disk. Only its first reading shows
+// what it has loaded, and the trace needs that before the node can grant a lock.
+func (l *Lab) recordRestart(s *labServer, e trace.Event, r *reading) {
+	loaded := r.err == nil && !r.isReplica() // a replica may have synced already
+	n := l.node(s.id)
+	if known := n.Key(l.key); loaded && !r.sameValue(known) {
+		l.session.Emit(trace.Event{Kind: trace.Exec, Node: n.ID, Who: l.authorOf(s.id, known, r.key), Cmd: r.command, Reply: r.reply, Keys: []trace.Key{r.key}})
+	}
+	l.recordFault(e)
+	if loaded && r.key.PTTL != trace.Gone {
+		l.session.Emit(observation.Loaded.Event(s.id, ""))
+	}
+	s.quoteKey.Store(true)
 }
 
 // recordFault records that a server has stopped or is back. The caller holds l.operating.

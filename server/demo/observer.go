@@ -67,6 +67,7 @@ func (l *Lab) isQuiet(s *labServer) bool {
 	if l.node(s.id).Role == trace.RoleSentinel || !l.isReadable(s.id) {
 		return false
 	}
+	l.notePersistence(s)
 	summary, written := probe(l.ctx, s.conn.Load().WithTimeout(readTimeout)), s.monitor.needsReading()
 	l.operating.Lock()
 	defer l.operating.Unlock()
@@ -98,8 +99,16 @@ func (l *Lab) observe(s *labServer) {
 func (l *Lab) refresh(s *labServer) {
 	if l.noticeExit(s); l.isReadable(s.id) && l.node(s.id).Role != trace.RoleSentinel {
 		if r := l.read(s, readTimeout); r.err == nil {
+			l.notePersistence(s)
 			l.reconcile(s, &r)
 		}
+	}
+}
+
+// notePersistence remembers a node's persistence for its next start. It needs no lock.
+func (l *Lab) notePersistence(s *labServer) {
+	if changed, err := readPersistence(l.ctx, s.conn.Load().WithTimeout(readTimeout)); err == nil && !s.foreign.Load() {
+		s.disk.persistence.Store(&changed)
 	}
 }
 
@@ -114,7 +123,7 @@ func (l *Lab) noticeExit(s *labServer) {
 			l.refresh(replica)
 		}
 	}
-	l.recordFault(trace.Event{Kind: trace.Fault, What: trace.WhatCrash, Who: s.id, Data: trace.DataLose, By: trace.Operator})
+	l.recordFault(trace.Event{Kind: trace.Fault, What: trace.WhatCrash, Who: s.id, Data: s.disk.data(), By: trace.Operator})
 	l.noteProcess(s, "pid", s.pid()+":", errors.Unwrap(exit).Error())
 }
 
@@ -130,6 +139,10 @@ func (l *Lab) reconcileProcess(s *labServer, r *reading) bool {
 		}
 		s.foreign.Store(true)
 		e.Kind, e.What, e.Data, e.By = trace.Heal, trace.WhatRestart, trace.DataLose, trace.Operator
+		if l.node(s.id).Data != trace.DataLose {
+			l.recordRestart(s, e, r)
+			return true
+		}
 	case isRefused(r.err) && s.foreign.Load():
 		e.What, e.Data, e.By = trace.WhatCrash, trace.DataLose, trace.Operator
 	case isTimeout(r.err) && !silent:

@@ -117,12 +117,26 @@ func (l *Lab) reconcileKey(s *labServer, r *reading) bool {
 		l.session.Emit(observation.KeyRestored.Event(s.id, commands))
 	}
 	l.session.Emit(e)
+	if e.Kind == trace.Replicate && r.key.PTTL == trace.Gone && l.lostInCrash(e.From, known.Set) {
+		l.session.Emit(observation.Resynced.Event(s.id, e.From))
+	}
 	if sameValue {
 		l.noteReply(s, "(integer) "+strconv.FormatInt(r.millis, 10), "PTTL", l.key)
 	} else {
 		l.noteReading(s, r)
 	}
 	return true
+}
+
+// lostInCrash reports whether a node has crashed after a time, and has neither loaded nor granted a
+// lock since.
+func (l *Lab) lostInCrash(id string, t trace.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	last := l.state.Latest(func(e *trace.Event) bool {
+		return e.Who == id && (e.What == trace.WhatCrash || observation.KindOf(e) == observation.Loaded) || e.Kind == trace.Hold
+	})
+	return last != nil && last.What == trace.WhatCrash && last.T > t
 }
 
 // change classifies the difference from the key that the trace has.

@@ -1,8 +1,11 @@
 package demo
 
 import (
+	"cmp"
+	"net"
 	"strconv"
 	"strings"
+	"time"
 
 	"lockstep/internal/analysis/observation"
 	"lockstep/sim/trace"
@@ -23,6 +26,44 @@ func (p *replicaPair) reconcileSentinel(s *labServer, r *reading) {
 	if primary := l.serverAt(r.fields["ip"], r.number("port")); primary != "" {
 		p.watcher.named(s.id).recordSDown(trace.NodeID(primary), !strings.Contains(r.fields["flags"], "s_down"))
 	}
+	p.reconcileStranger()
+}
+
+// reconcileStranger records whether most sentinels name a primary that is not part of the lab.
+func (p *replicaPair) reconcileStranger() {
+	l, ids := p.lab, p.watcher.ids()
+	var named []string
+	for _, id := range ids {
+		if addr := p.strangerOf(id); addr != "" {
+			named = append(named, addr)
+		}
+	}
+	primary := cmp.Or(l.elected(), firstPrimary)
+	switch most, known := 2*len(named) > len(ids), l.current(primary, observation.Superseded) != nil; {
+	case most && !known:
+		l.session.Emit(observation.Superseded.Event(primary, named[0]))
+	case known && !most:
+		l.session.Emit(observation.Reinstated.Event(primary, ""))
+	}
+}
+
+// strangerOf returns the address that a sentinel last gave for the primary, if no server of the lab has it.
+func (p *replicaPair) strangerOf(sentinel string) string {
+	r := p.lab.server(sentinel).latest.Load()
+	if r == nil || p.lab.serverAt(r.fields["ip"], r.number("port")) != "" {
+		return ""
+	}
+	return net.JoinHostPort(r.fields["ip"], r.fields["port"])
+}
+
+// downAfter returns the longest down-after-milliseconds that a sentinel has reported.
+func (p *replicaPair) downAfter() (longest time.Duration) {
+	for _, id := range p.watcher.ids() {
+		if r := p.lab.server(id).latest.Load(); r != nil {
+			longest = max(longest, time.Duration(r.number("down-after-milliseconds"))*time.Millisecond)
+		}
+	}
+	return longest
 }
 
 // configure applies the settings that a sentinel's file lacks, or that changed while it was away.

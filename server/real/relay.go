@@ -11,7 +11,7 @@ import (
 // primary and its replica, it creates replication lag of any length. Pausing the replica
 // would not lose any writes, because they would wait in the replica's own socket.
 //
-// It buffers one chunk per connection; the rest waits in the target's socket.
+// It buffers one chunk per connection and direction; the rest waits in the sender's socket.
 type Relay struct {
 	listener      net.Listener
 	target        string
@@ -19,10 +19,7 @@ type Relay struct {
 	running       sync.WaitGroup
 	closed        chan struct{}
 
-	// Writes to clients hold gate for reading, so Hold waits for those in progress and no
-	// new one starts afterwards.
-	gate sync.RWMutex
-	open chan struct{} // closed while data from the target may pass
+	fromTarget, toTarget gate
 
 	mu    sync.Mutex
 	conns map[net.Conn]bool // both ends of every connection; nil after Close
@@ -35,8 +32,7 @@ func NewRelay(ctx context.Context, target string) (*Relay, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Relay{listener: l, target: target, closed: make(chan struct{}), open: make(chan struct{}), conns: map[net.Conn]bool{}}
-	close(r.open)
+	r := &Relay{listener: l, target: target, closed: make(chan struct{}), conns: map[net.Conn]bool{}}
 	r.running.Go(r.accept)
 	r.stopAfterFunc = context.AfterFunc(ctx, r.closeConns)
 	return r, nil
@@ -50,31 +46,19 @@ func (r *Relay) Port() int { return r.listener.Addr().(*net.TCPAddr).Port }
 
 // Hold blocks all data from the target, including the end of a connection, from the moment
 // it returns. Connections stay open, and data still flows to the target.
-func (r *Relay) Hold() {
-	r.gate.Lock()
-	defer r.gate.Unlock()
-	if r.isOpen() {
-		r.open = make(chan struct{})
-	}
+func (r *Relay) Hold() { r.fromTarget.shut() }
+
+// Partition is like Hold, but blocks the data to the target too. A primary then gets no
+// acknowledgements from its replica, as in a network partition.
+func (r *Relay) Partition() {
+	r.fromTarget.shut()
+	r.toTarget.shut()
 }
 
-// Release undoes Hold and delivers the held data.
+// Release undoes Hold or Partition and delivers the held data.
 func (r *Relay) Release() {
-	r.gate.Lock()
-	defer r.gate.Unlock()
-	if !r.isOpen() {
-		close(r.open)
-	}
-}
-
-// isOpen reports whether data may pass. The caller must hold gate.
-func (r *Relay) isOpen() bool {
-	select {
-	case <-r.open:
-		return true
-	default:
-		return false
-	}
+	r.fromTarget.open()
+	r.toTarget.open()
 }
 
 // Close closes the listener and all connections, discards held data, and waits for the
@@ -141,38 +125,63 @@ func (r *Relay) forward(client net.Conn) {
 	defer r.closeConn(target)
 	var replies sync.WaitGroup
 	replies.Go(func() {
-		r.forwardReplies(client, target)
+		r.fromTarget.copy(client, target, r.closed)
 		client.Close()
 	})
-	io.Copy(target, client)
+	r.toTarget.copy(target, client, r.closed)
 	target.Close()
 	replies.Wait()
 }
 
-// forwardReplies copies from the target through the gate, which also delays EOF.
-func (r *Relay) forwardReplies(client io.Writer, target io.Reader) {
+// A gate holds back one direction of a relay. The zero gate is open.
+type gate struct {
+	// Writes hold mu for reading, so shut waits for those in progress and no new one starts afterwards.
+	mu     sync.RWMutex
+	opened chan struct{} // nil while data may pass, and closed when it may again
+}
+
+func (g *gate) shut() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.opened == nil {
+		g.opened = make(chan struct{})
+	}
+}
+
+func (g *gate) open() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.opened != nil {
+		close(g.opened)
+		g.opened = nil
+	}
+}
+
+// copy copies data through the gate, which also delays EOF, until either side or closed is closed.
+func (g *gate) copy(to io.Writer, from io.Reader, closed <-chan struct{}) {
 	chunk := make([]byte, 16<<10)
 	for {
-		n, err := target.Read(chunk)
-		if r.whenOpen(func() error { _, err := client.Write(chunk[:n]); return err }) != nil || err != nil {
+		n, err := from.Read(chunk)
+		if g.write(to, chunk[:n], closed) != nil || err != nil {
 			return
 		}
 	}
 }
 
-// whenOpen calls write once the gate is open. It fails if the relay is closed first.
-func (r *Relay) whenOpen(write func() error) error {
+// write writes data once the gate is open. It fails if closed is closed first.
+func (g *gate) write(to io.Writer, data []byte, closed <-chan struct{}) error {
 	for {
-		r.gate.RLock()
-		open := r.open
-		if r.isOpen() {
-			defer r.gate.RUnlock()
-			return write()
+		g.mu.RLock()
+		opened := g.opened
+		if opened == nil {
+			defer g.mu.RUnlock()
+			_, err := to.Write(data)
+			return err
 		}
-		r.gate.RUnlock()
+		g.mu.RUnlock()
 		select {
-		case <-open:
-		case <-r.closed:
+		case <-opened:
+		case <-closed:
 			return net.ErrClosed
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"net"
 	"runtime"
 	"testing"
+	"time"
 
 	"lockstep/internal/testing/testenv"
 	"lockstep/server/real"
@@ -137,4 +138,27 @@ func TestRelayWithoutTarget(t *testing.T) {
 	relay := realtest.Relay(t, testenv.ClosedAddress(t))
 	wantClosed(t, connect(t, relay.Addr()))
 	wantClosed(t, connect(t, relay.Addr()))
+}
+
+func TestPartitionHoldsBothDirections(t *testing.T) {
+	addr, accept := listenTarget(t)
+	relay, err := real.NewRelay(t.Context(), addr)
+	realtest.Must(t, err)
+	defer relay.Close()
+	client := connect(t, relay.Addr())
+	target := accept()
+	relay.Partition()
+	for _, conn := range []net.Conn{client, target} {
+		io.WriteString(conn, "held")
+	}
+	for _, conn := range []net.Conn{client, target} {
+		conn.SetReadDeadline(time.Now().Add(50 * time.Millisecond))
+		if n, _ := conn.Read(make([]byte, 1)); n > 0 {
+			t.Fatal("data crossed the partition")
+		}
+		conn.SetReadDeadline(time.Time{})
+	}
+	relay.Release()
+	wantRead(t, client, "held")
+	wantRead(t, target, "held")
 }

@@ -89,7 +89,7 @@ func Server(ctx context.Context, s Settings) (*Process, error) {
 func arguments(config []string) (args []string) {
 	for pair := range slices.Chunk(config, 2) {
 		values := pair[1:]
-		if pair[0] == "replicaof" { // before version 7, Redis does not split "HOST PORT"
+		if pair[0] == "replicaof" || pair[0] == "save" && pair[1] != "" { // before version 7, Redis does not split a value
 			values = strings.Fields(pair[1])
 		}
 		args = append(append(args, "--"+pair[0]), values...)

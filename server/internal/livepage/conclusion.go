@@ -69,8 +69,8 @@ func Conclude(say phrase.Catalog, session []trace.Event, outcome string) *Conclu
 		c.Answer.Reason = "" // the verdict knows only the simulator's causes
 	}
 	harmless := c.Answer.Class == faultanswer.Protected || c.Answer.Class == faultanswer.Lucky || c.Answer.Reason == "" && c.Outcome == trace.VerdictOK
-	if who := refusedLast(all); who != "" && harmless {
-		c.Answer.Reason = verdict.Join(say, say.Say("livepage.refused", "who", who), c.Answer.Reason)
+	if harmless {
+		c.Answer.Reason = explainHarmless(say, all, c.Answer.Reason)
 	}
 	if changed {
 		c.outside, _ = faultanswer.Outside(say, all, c.Answer.Reason)
@@ -93,7 +93,9 @@ func (s *Source) impasse(say phrase.Catalog) impasseText {
 	if s.Impasse != nil {
 		if i := s.Impasse(); i != nil {
 			headline := say.Say("livepage.impasse")
-			if i.Transient {
+			if own := "livepage.impasse." + i.Reason + ".headline"; say.Has(own) {
+				headline = say.Say(own, i.Args...)
+			} else if i.Transient {
 				headline = say.Say("livepage.impasse.transient")
 			}
 			return impasseText{headline, unseen.Escape(say.Say("livepage.impasse."+i.Reason, i.Args...))}
@@ -113,20 +115,6 @@ func (s *Source) conclude(say phrase.Catalog, outcome string, impasse impasseTex
 	c.Answer = wire.Explanation{Class: faultanswer.Stopped, Headline: impasse.headline, Reason: verdict.Join(say, impasse.reason, c.outside)}
 	c.Headline, c.Why = c.Answer.Headline, c.Answer.Reason
 	return c
-}
-
-// refusedLast returns the client of the last attempt on the lock, if every node that replied had
-// the key already. A demo's prediction asks about that attempt.
-func refusedLast(events []*trace.Event) (who string) {
-	for _, e := range events {
-		switch {
-		case e.Kind == trace.Exec && e.Purpose == trace.ToAcquire && e.Reply == "(nil)":
-			who = e.Who
-		case e.Kind == trace.Decide && len(e.Acks) > 0, e.Kind == trace.Hold, e.Kind == trace.Fault:
-			who = ""
-		}
-	}
-	return who
 }
 
 // cachedConclusion is the conclusion on the first seq events of a feed.

@@ -12,7 +12,7 @@ import (
 
 // panelEntries is how many entries a page receives. It shows the last few that its picture has
 // reached, and the picture can be behind.
-const panelEntries = 24
+const panelEntries = 32
 
 // Note adds an entry to the log of a [Feed.Real] feed, after the events so far.
 func (f *Feed) Note(entry redislog.Entry) {

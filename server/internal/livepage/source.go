@@ -59,7 +59,7 @@ type Source struct {
 }
 
 // Impasse is a state from which a demo's script cannot go on. Its text is the phrase
-// livepage.impasse.REASON.
+// livepage.impasse.REASON, which may have a headline of its own.
 type Impasse struct {
 	Reason string
 	Args   []string // the names and values of the phrase's placeholders

@@ -3,15 +3,30 @@
 import { all, find, stage } from "./dom.js";
 
 const maxEntries = 8;
+// A minor entry makes room as if it were older by this many entries.
+const minorAge = 12;
 const log = find("#live-log");
 
-/** Shows the latest entries that the picture has reached, as many as fit. */
+/**
+ * Returns the entries in the order in which they make room. The last two grants of the lock go last,
+ * so that the room sees them together.
+ * @param {HTMLElement[]} entries oldest first
+ */
+function byDispensability(entries) {
+  const grants = entries.filter((entry) => entry.dataset.rank === "grant").slice(-2);
+  /** @param {HTMLElement} entry */
+  const recency = (entry) => entries.indexOf(entry) - (entry.dataset.rank === "minor" ? minorAge : 0);
+  const others = entries.filter((entry) => !grants.includes(entry)).sort((a, b) => recency(a) - recency(b));
+  return [...others, ...grants];
+}
+
+/** Shows the entries that the picture has reached: the latest, and as many others as fit. */
 export function revealLog() {
   if (!log) return;
   const reached = Number(stage.dataset.position ?? 0);
   for (const part of all("#live-log [data-position]")) part.hidden = Number(part.dataset.position) > reached;
   const entries = all("#live-log > :not([hidden])");
-  for (const [index, entry] of entries.slice(0, -1).entries()) {
+  for (const [index, entry] of byDispensability(entries).filter((entry) => entry !== entries.at(-1)).entries()) {
     entry.hidden = entries.length - index > maxEntries || log.scrollHeight > log.clientHeight + 1;
   }
 }

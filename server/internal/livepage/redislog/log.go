@@ -32,10 +32,38 @@ type Entry struct {
 	Kind     Kind
 	Number   int // from 1
 	Position int
-	From     string   // the client that sent a Command
-	Servers  []string // the servers that it concerns
+	From     string        // the client that sent a Command
+	Purpose  trace.Purpose // of a Command
+	Servers  []string      // the servers that it concerns
 	Words    []string
 	Replies  []Reply
+}
+
+// Rank says how long a full log keeps an entry on display.
+type Rank string
+
+// The ranks of entries that are not ordinary.
+const (
+	Grant Rank = "grant" // a command that acquired the lock
+	Minor Rank = "minor" // a release, or a step on the way to a promotion
+)
+
+// Rank returns the entry's rank, or "".
+func (e Entry) Rank() Rank {
+	granted := 0
+	for _, r := range e.Replies {
+		if r.Text == "OK" {
+			granted++
+		}
+	}
+	begins := func(word string) bool { return len(e.Words) > 0 && e.Words[0] == word }
+	switch {
+	case e.Purpose == trace.ToAcquire && 2*granted > len(e.Servers):
+		return Grant
+	case e.Purpose == trace.ToRelease, e.Kind == Sentinel && !begins("+switch-master"), e.Kind == Reading && begins("INFO"):
+		return Minor
+	}
+	return ""
 }
 
 // Reply is a server's reply in redis-cli's format. Its text is empty if none came.
@@ -84,7 +112,7 @@ func (l *Log) send(e *trace.Event) {
 	}
 	entry := l.latest[e.From]
 	if entry == nil || !slices.Equal(entry.Words, e.Cmd) || slices.Contains(entry.Servers, e.To) {
-		entry = &Entry{Kind: Command, Position: e.Seq + 1, From: e.From, Words: e.Cmd}
+		entry = &Entry{Kind: Command, Position: e.Seq + 1, From: e.From, Purpose: e.Purpose, Words: e.Cmd}
 		l.latest[e.From] = entry
 		l.append(entry)
 	}
