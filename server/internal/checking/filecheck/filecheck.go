@@ -119,7 +119,7 @@ func Check(ctx context.Context, job Job, player Player) (*Outcome, error) {
 		files.Env = job.Env
 	}
 	// One run is kept for the question which calls never ran.
-	c := &checker{ctx: ctx, job: job, player: player, budget: cmp.Or(job.MaxRuns, DefaultMaxRuns) - 1}
+	c := &checker{ctx: ctx, job: job, files: files, player: player, budget: cmp.Or(job.MaxRuns, DefaultMaxRuns) - 1}
 	outcome, err := c.checkLocks(files)
 	if err == nil || isVerdictless(err) {
 		err = c.checkCalls(files, outcome, err)
@@ -176,6 +176,7 @@ func (c *checker) prepare(files *bundle.Bundle) (*driver.Plan, error) {
 type checker struct {
 	ctx          context.Context
 	job          Job
+	files        *bundle.Bundle
 	player       Player
 	runs, budget int
 	asked        []*driver.Text // the guesses about markers that have had their warning
@@ -202,6 +203,7 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 			leaveDriver(p.Report)
 			pointAtCaller(p)
 			c.pointAtCall(p)
+			c.pointAtToken(p)
 		}
 		doubts, err := c.findDoubts(p)
 		if err != nil {

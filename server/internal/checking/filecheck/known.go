@@ -17,6 +17,8 @@ type Known struct {
 	ran       []lockcheck.Position
 	unreached []lockcheck.Position
 	findings  []lockcheck.Finding
+
+	takesToken []lockcheck.Position // the commands of the locks that leave the token to their callers
 }
 
 // Add records the outcome for a lock's file. lock and caller are the real paths of the two files.
@@ -28,7 +30,13 @@ func (k *Known) Add(outcome *Outcome, lock, caller string) {
 		}
 		return lockcheck.Position{File: name, Line: line}
 	}
+	leavesToken := func(s lockcheck.Skipped) bool { return s.ID == lockcheck.UniqueToken && s.Inapplicable }
 	for _, p := range outcome.Paths {
+		if p.Report != nil && slices.ContainsFunc(p.Report.NotChecked, leavesToken) {
+			for _, at := range p.Report.Evidence.OnLock {
+				k.takesToken = append(k.takesToken, rebase(at.File, at.Line))
+			}
+		}
 		if p.Report != nil && p.Report.ProbedFully() && p.Marker == nil && p.Flag == nil { // a caller may show that a marker is a lock
 			for _, at := range p.Report.Evidence.OnLock {
 				k.probed = append(k.probed, rebase(at.File, at.Line))

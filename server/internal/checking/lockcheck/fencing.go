@@ -38,6 +38,9 @@ func judgeFences(h *history, kind string) []result {
 		if at.precedes(earlier.enter) {
 			at = earlier.enter
 		}
+		if kind == "late" && later.fence == earlier.fence {
+			kind = "same"
+		}
 		return []result{fail(FencingOrder, kind, fenceSource(h, earlier.section), h.replay(at),
 			"first", earlier.who, "high", earlier.fence, "second", later.who, "low", later.fence)}
 	}

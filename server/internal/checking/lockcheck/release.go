@@ -29,7 +29,9 @@ func (c *checker) released(h *history, s *section) bool {
 		if !s.leave.precedes(cmd.ran) || !releases(cmd) || slices.Contains(nodes, cmd.node) {
 			continue
 		}
-		if e := cmd.effect(deleted, shortened, updated); e.key == c.keys[0] && (e.kind != updated || !isCollection(e.value) || len(e.value) < len(e.before.value)) {
+		e := cmd.effect(deleted, shortened, updated)
+		frees := e.key == c.keys[0] && (e.kind != updated || !isCollection(e.value) || len(e.value) < len(e.before.value))
+		if frees || slices.ContainsFunc(cmd.effects, func(e effect) bool { return e.kind == deleted && e.key == c.keys[0] }) {
 			nodes = append(nodes, cmd.node)
 		}
 	}
