@@ -121,7 +121,7 @@ func (t *matrixTable) write() {
 	t.writeGrid()
 	fmt.Fprintln(t.out)
 	for _, v := range t.m.Variants {
-		fmt.Fprintf(t.out, "%-4s%s\n", escape(v.ID), escape(v.Title.In(t.lang)))
+		fmt.Fprintf(t.out, "%s%s\n", padRight(escape(v.ID), t.variantWidth()), escape(v.Title.In(t.lang)))
 	}
 	fmt.Fprintln(t.out)
 	for _, o := range matrix.Outcomes {
@@ -135,17 +135,31 @@ func (t *matrixTable) write() {
 	}
 }
 
+// variantWidth fits the ID of any variant, and a space.
+func (t *matrixTable) variantWidth() int {
+	width := 4
+	for _, v := range t.m.Variants {
+		width = max(width, len(escape(v.ID))+1)
+	}
+	return width
+}
+
 // writeGrid writes the grid of outcomes.
 func (t *matrixTable) writeGrid() {
-	line := padRight("", 5)
+	idWidth := 5
+	for _, s := range t.m.Scenarios {
+		idWidth = max(idWidth, len(s.ID)+1)
+	}
+	width := max(columnWidth, t.variantWidth())
+	line := padRight("", idWidth)
 	for _, v := range t.m.Variants {
-		line += padRight(escape(v.ID), columnWidth)
+		line += padRight(escape(v.ID), width)
 	}
 	fmt.Fprintln(t.out, trimRight(line))
 	for i, s := range t.m.Scenarios {
-		line := padRight(escape(s.ID), 5)
+		line := padRight(escape(s.ID), idWidth)
 		for j := range t.m.Variants {
-			line += padRight(cells.Outcome(t.phrases, t.cells[i*len(t.m.Variants)+j].Outcome), columnWidth)
+			line += padRight(cells.Outcome(t.phrases, t.cells[i*len(t.m.Variants)+j].Outcome), width)
 		}
 		fmt.Fprintln(t.out, trimRight(line))
 	}
@@ -162,7 +176,7 @@ func (t *matrixTable) writeRow(row []*matrix.Cell) {
 				notes += " " + text
 			}
 		}
-		fmt.Fprintf(t.out, "  %s%s%s%s%s\n", padRight(escape(cell.Variant.ID), 4), padRight(cells.Label(t.phrases, cell)+"  ", labelWidth),
+		fmt.Fprintf(t.out, "  %s%s%s%s%s\n", padRight(escape(cell.Variant.ID), t.variantWidth()), padRight(cells.Label(t.phrases, cell)+"  ", labelWidth),
 			padRight(cellLink(t.library, cell), t.linkWidth), escape(cells.Reason(t.phrases, cell)), escape(notes))
 	}
 }

@@ -63,6 +63,23 @@ type matrixTable struct {
 	Rows     []matrixRow
 }
 
+// phoneColumns is the number of results that fit side by side on a phone, in any language.
+const phoneColumns = 4
+
+// Layouts returns the table, followed by the parts that replace it on a phone.
+func (t matrixTable) Layouts() []matrixTable {
+	parts := []matrixTable{t}
+	for from := 0; from < len(t.Variants); from += phoneColumns {
+		to := min(from+phoneColumns, len(t.Variants))
+		part := matrixTable{Variants: t.Variants[from:to], Rows: slices.Clone(t.Rows)}
+		for i := range part.Rows {
+			part.Rows[i].Cells = part.Rows[i].Cells[from:to]
+		}
+		parts = append(parts, part)
+	}
+	return parts
+}
+
 // matrixColumn is the heading of a variant.
 type matrixColumn struct {
 	matrixHeading
@@ -100,6 +117,7 @@ type cellView struct {
 	Label   string // accessible name, which includes the row and the column
 	Run     string // relative URL of the run's page; empty if there is no run
 	Caveat  string
+	Risky   bool // the data is intact only by luck, or because of a token counter that can go back
 	Reason  string
 	More    []string
 }
@@ -175,6 +193,7 @@ func (b matrixViewBuilder) cell(c *matrix.Cell) cellView {
 		Reason:  cells.Reason(b.say, c),
 		More:    cellNotes(b.lang, b.say, c),
 	}
+	x.Risky = x.Caveat != "" && x.Caveat != b.say.Say("site.matrix.aborted")
 	x.Label = b.say.Say("site.matrix.cell", "scenario", c.Scenario.Title.In(b.lang), "variant", x.Variant.Title, "outcome", strings.TrimSpace(x.Word+" "+x.Caveat))
 	if c.Lacks == "" {
 		x.Run = runPath(b.library, &c.Run)

@@ -36,7 +36,8 @@ func TestMatrix(t *testing.T) {
 // and has the cell's outcome.
 func testCellOpensItsRun(t *testing.T, f *frontend) {
 	b := open(t, f.address+"en/matrix", desktop)
-	checkOverviewFits(t, b)
+	checkOverviewFits(t, b, 8)
+	checkOverviewColors(t, b)
 	for _, tc := range [][3]string{
 		{"S1", "A", "blocked forever"}, {"S1", "D", "delayed 8"}, {"S20", "D", "ok, delayed"},
 		{"S21", "G", "ok, delayed"}, {"S4", "G", "aborted"}, {"S18", "G-", "by luck"},
@@ -111,8 +112,15 @@ func testCellOpensItsRun(t *testing.T, f *frontend) {
 // run's page fits.
 func testMatrixOnAPhone(t *testing.T, f *frontend, lang string) {
 	b := open(t, f.address+lang+"/matrix", phone)
-	checkOverviewFits(t, b)
+	checkOverviewFits(t, b, 4)
 	b.checkWidth(phone)
+	const shownCells = `[...document.querySelectorAll(".matrix-overview a")].filter(a => a.checkVisibility())`
+	if n := eval[int](b, shownCells+".length"); n != 8*8 {
+		t.Errorf("the overview has %d cells, want 8 locks by 8 failures", n)
+	}
+	if cut := eval[[]string](b, shownCells+".filter(a => a.scrollWidth > a.clientWidth).map(a => a.textContent)"); len(cut) > 0 {
+		t.Errorf("these results do not fit their cells: %q", cut)
+	}
 	if !eval[bool](b, `(g => g.scrollWidth > g.clientWidth)(document.querySelector(".grid"))`) {
 		t.Error("the table does not scroll horizontally")
 	}
@@ -149,12 +157,24 @@ func testMatrixOnAPhone(t *testing.T, f *frontend, lang string) {
 	b.checkWidth(phone)
 }
 
-// checkOverviewFits checks that the whole overview is visible without scrolling.
-func checkOverviewFits(t *testing.T, b *tab) {
+// checkOverviewColors checks that no result which rests on a token counter in Redis looks safe.
+func checkOverviewColors(t *testing.T, b *tab) {
+	t.Helper()
+	colors := eval[map[string]string](b, `Object.fromEntries([...document.querySelectorAll(".matrix-overview a")]
+		.map(a => [a.lastElementChild.textContent, getComputedStyle(a).backgroundColor]))`)
+	for _, result := range []string{"guarded fragile", "guarded reissued", "guarded by owner"} {
+		if color := colors[result]; color == "" || color == colors["ok"] || colors["guarded"] != colors["ok"] {
+			t.Errorf("%s has the wrong color: %v", result, colors)
+		}
+	}
+}
+
+// checkOverviewFits checks that the overview's first locks are visible without scrolling.
+func checkOverviewFits(t *testing.T, b *tab, locks int) {
 	t.Helper()
 	visible := eval[int](b, `[...document.querySelectorAll(".matrix-overview a")].map(a => a.getBoundingClientRect())
 		.filter(r => r.width > 0 && r.left >= 0 && r.right <= innerWidth && r.bottom <= innerHeight).length`)
-	if visible != 8*8 {
-		t.Errorf("%d overview cells are on the first screen, want 8 locks by 8 failures", visible)
+	if visible < locks*8 {
+		t.Errorf("%d overview cells are on the first screen, want %d locks by 8 failures", visible, locks)
 	}
 }
