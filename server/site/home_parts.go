@@ -12,15 +12,21 @@ func (v *view) PartLength(p coursePart) string {
 	for _, e := range p.Lessons {
 		minutes, exercises = minutes+e.Minutes, exercises+e.Exercises
 	}
+	if minutes > 15 { // an estimate
+		minutes = (minutes + 2) / 5 * 5
+	}
 	length := v.Say("site.parts.minutes", "n", strconv.Itoa(minutes))
 	if minutes >= 60 {
 		halfHours := (minutes + 15) / 30
 		length = v.Say("site.parts.hours", "n", strconv.FormatFloat(float64(halfHours)/2, 'f', -1, 64))
 	}
-	if exercises > 0 {
-		return v.Say("site.parts.exercises", "length", length, "n", strconv.Itoa(exercises))
+	switch exercises {
+	case 0:
+		return length
+	case 1:
+		return v.Say("site.parts.exercises.one", "length", length)
 	}
-	return length
+	return v.Say("site.parts.exercises", "length", length, "n", strconv.Itoa(exercises))
 }
 
 // IsElective reports whether the part's lessons are topics to choose from, as in every built-in part

@@ -66,11 +66,14 @@
 
   /**
    * Returns a room's first stop at or after a time, or else that time. The lesson's own run
-   * has captions, and between two stops the earlier one would not match the picture.
+   * has captions, and between two stops the earlier one would not match the picture. A figure that
+   * ends on its chart stays there.
    * @param {number} time
    */
   const stopFrom = (time) => {
-    const stops = document.querySelector(".room-guide")?.getAttribute("data-waypoints")?.trim().split(" ").map(Number);
+    const guide = document.querySelector(".room-guide");
+    if (guide?.hasAttribute("data-chart-at")) return Number(guide.getAttribute("data-chart-at"));
+    const stops = guide?.getAttribute("data-waypoints")?.trim().split(" ").map(Number);
     return stops?.find((t) => t >= time) ?? time;
   };
 
