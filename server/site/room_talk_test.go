@@ -1,0 +1,109 @@
+//go:build long
+
+package site
+
+import (
+	"fmt"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/lessons"
+	"lockstep/server/internal/course/deck"
+	"lockstep/server/internal/course/talks"
+	"lockstep/server/internal/livepage"
+	"lockstep/server/room"
+	"lockstep/server/rooms"
+	"lockstep/web/phrase"
+)
+
+// playTalk opens a talk and follows the outlines that its room has stored. It returns the rows that
+// the clicker visits, and a line with the title and the opening words of each.
+func playTalk(t *testing.T, s roomSite, lang, id string) (visited []string, lines string) {
+	opened := s.do("POST", "/"+lang+"/room/open", url.Values{"talk": {id}})
+	code, ok := strings.CutSuffix(opened.Header.Get("Location"), "/drive?present")
+	if !ok {
+		t.Fatalf("opening %s: status %d", id, opened.StatusCode)
+	}
+	r, err := s.site.config.Rooms.Find(httptest.NewRequest("GET", "/", nil), code)
+	var state room.State
+	if err != nil || r.Inspect(t.Context(), func(r *room.Room, now time.Time) { state = r.State(now) }) != nil {
+		t.Fatalf("cannot read the room: %v", err)
+	}
+	for slug := state.Scenes[state.Topic].Lesson; slug != ""; {
+		outline, at := state.Outlines[slug], "/"+lang+"/room/"+code
+		rows, steps := outlineIn(t, readBody(t, s.do("GET", at+"/outline?lesson="+slug, nil, opened.Cookies()...)))
+		l, _ := s.site.config.Course.Lesson(lang, slug)
+		notes := talks.Notes(s.site.config.Talks, slug, lang)
+		isChosen := func(key string) bool {
+			if chosen, ok := outline[strings.TrimSuffix(key+"@"+rows[key]["data-mark"], "@")]; ok {
+				return chosen
+			}
+			_, folded := rows[key]["data-folded"]
+			return !folded && rows[key]["data-kind"] != "demo"
+		}
+		for _, step := range steps {
+			key := step.Row
+			if rows[step.Poll] != nil {
+				key = step.Poll
+			}
+			if !isChosen(step.Row) || !isChosen(key) || slices.Contains(visited, slug+" "+key) {
+				continue
+			}
+			visited = append(visited, slug+" "+key)
+			words := strings.Fields(step.Label)
+			lines += fmt.Sprintf("%s: %s\n", key, strings.Join(words[:min(len(words), 16)], " "))
+			if !l.IsRounds && notes[key] == "" && slices.ContainsFunc(l.Slides.Deck, func(s deck.Slide) bool { return s.ID == key && s.Notes == "" }) {
+				t.Errorf("%s, %s: the slide %s of %s has no notes", id, lang, key, slug)
+			}
+		}
+		slug = ""
+		for name := range outline {
+			if next, ok := strings.CutPrefix(name, nextLessonPrefix); ok {
+				slug = next
+			}
+		}
+	}
+	return visited, lines
+}
+
+// Most slides are named by their position, so an edit of a lesson can put another slide into a talk.
+func TestBuiltInTalks(t *testing.T) {
+	c := newCourseRooms(t).site.config
+	c.Demos = livepage.NewHost(c.Rooms.(*rooms.Rooms), new(countingLauncher))
+	var err error
+	if c.Talks, err = talks.Load(nil, lessons.FS); err != nil || len(c.Talks) != 3 {
+		t.Fatalf("%d talks: %v", len(c.Talks), err)
+	}
+	s := roomSite{t, buildSite(t, c)}
+	for _, talk := range c.Talks {
+		if err := talk.Check(c.Course); err != nil {
+			t.Error(err)
+		}
+		english, got := playTalk(t, s, "en", talk.ID)
+		file := "testdata/transcripts/talk-" + talk.ID + ".txt"
+		if *updateTranscripts {
+			if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if want, err := os.ReadFile(file); err != nil || got != string(want) {
+			t.Errorf("the talk differs from %s (%v). If talks.yaml still names the right slides, run this test with -update-transcripts.\n%s", file, err, got)
+		}
+		for _, lang := range phrase.Languages[1:] {
+			if talk.Title[lang] == "" || talk.About[lang] == "" {
+				t.Errorf("%s has no title or description in %s", talk.ID, lang)
+			}
+			if talk.ID != "failover-and-redlock" {
+				continue // only this one picks slides by position, and the others are slow to open
+			}
+			if translated, _ := playTalk(t, s, lang, talk.ID); !slices.Equal(translated, english) {
+				t.Errorf("%s visits\n%q in %s, and\n%q in English", talk.ID, translated, lang, english)
+			}
+		}
+	}
+}
