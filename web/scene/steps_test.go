@@ -32,7 +32,7 @@ func TestOneMovePlaysOneOfRedlocksSteps(t *testing.T) {
 		if crashed == 0 {
 			results[2], results[3] = ">21 − 10 = 11 ms<", ">9887 ms<"
 		} else if len(r.Actions) > 2 {
-			results[3], results[4], releases = ">none<", ">releases on all<", 5
+			results[3], results[4], releases = ">no<", ">releases on all<", 5
 		}
 		p := player.New(0, 0)
 		p.Add(simulate(&r), true)
