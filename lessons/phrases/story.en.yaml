@@ -42,6 +42,8 @@ chart.story.promoted.old: "{node} takes over, has an old key"
 chart.story.promoted.old.short: "{node} has an old key"
 chart.story.promoted.without: "{node} takes over without {who}’s key"
 chart.story.promoted.without.short: "{node} lacks {who}’s key"
+chart.story.renews.described: "{who} renews the lock"
+chart.story.overwritten: "{what}, and later overwritten"
 chart.story.reads: "{who} reads"
 chart.story.since: "From {from}: {what}."
 

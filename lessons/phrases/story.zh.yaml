@@ -41,6 +41,8 @@ chart.story.promoted.old: "{node} 接任，有旧键"
 chart.story.promoted.old.short: "{node} 有旧键"
 chart.story.promoted.without: "{node} 接任，没有 {who} 的键"
 chart.story.promoted.without.short: "{node} 没有 {who} 的键"
+chart.story.renews.described: "{who} 为锁续期"
+chart.story.overwritten: "{what}，之后被覆盖"
 chart.story.reads: "{who} 读取"
 chart.story.since: "{from} 起：{what}。"
 

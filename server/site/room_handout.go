@@ -53,16 +53,17 @@ func (b *roomViewBuilder) printFigure(ctx context.Context, l *lesson.Lesson, s *
 	return page, nil
 }
 
-// printStory draws the story of a figure's run, unless the figure ends before it does.
+// printStory draws the story of a figure's run, if it has one.
 func printStory(s *lesson.Scene, events []*trace.Event, say phrase.Catalog) template.HTML {
 	const width, height = 400, 220
-	if !timechart.HasStory(events[0]) {
+	var lastStop trace.Time
+	if n := len(s.Stops); n > 0 {
+		lastStop = s.Stops[n-1].At
+	}
+	run := timechart.Run{Events: events, Answer: faultanswer.OrVerdict(say, events, verdict.Judge(say, events))}
+	story := timechart.FigureStory(say, run, lastStop, s.Until)
+	if story == nil {
 		return ""
 	}
-	answer := faultanswer.OrVerdict(say, events, verdict.Judge(say, events))
-	if s.Until > 0 && s.Until < events[min(answer.Seq, len(events)-1)].T {
-		return ""
-	}
-	story := &timechart.Story{Words: say, Runs: []timechart.Run{{Events: events, Answer: answer}}}
 	return template.HTML(story.Picture(width, height, draw.Options{Lang: s.Lang, ID: s.ID + "-story"}).SVG())
 }

@@ -45,6 +45,17 @@ func (b *bar) indent() unit {
 	return 0
 }
 
+// textIndent is like indent, but in a story the text also begins after a fault's mark that would cover it.
+func (d *canvas) textIndent(bar *bar, b draw.Box) unit {
+	indent := bar.indent()
+	for _, m := range d.marks {
+		if x := d.x(m.at) - b.X; d.story && bar.style == keyBar && m.style == faultMark && m.row == bar.row && 0 < x && x < b.W/2 {
+			indent = max(indent, x+10*px)
+		}
+	}
+	return indent
+}
+
 // textOn returns the longest of a bar's texts that fits in b, or "".
 func (d *canvas) textOn(bar *bar, b draw.Box) string {
 	if d.rows[bar.row].narrow {
@@ -57,7 +68,7 @@ func (d *canvas) textOn(bar *bar, b draw.Box) string {
 		if bar.style == damagedBar {
 			text = toneStyles[bad].sign + text
 		}
-		if text = unseen.Escape(text); TextWidth(text, textSize, strings.HasPrefix(bar.style, valueBar)) <= b.W-bar.indent()-3*px {
+		if text = unseen.Escape(text); TextWidth(text, textSize, strings.HasPrefix(bar.style, valueBar)) <= b.W-d.textIndent(bar, b)-3*px {
 			return text
 		}
 	}
@@ -65,7 +76,7 @@ func (d *canvas) textOn(bar *bar, b draw.Box) string {
 }
 
 func (d *canvas) drawBarText(bar *bar, b draw.Box, text string) {
-	class, x := "on-"+strings.ReplaceAll(bar.style, " ", " on-")+" "+d.identity(bar.who).Class, b.X+bar.indent()
+	class, x := "on-"+strings.ReplaceAll(bar.style, " ", " on-")+" "+d.identity(bar.who).Class, b.X+d.textIndent(bar, b)
 	if bar.style == pauseBar { // lines pass behind the text
 		d.Rect("pause-ground", draw.At(x-2*px, b.MidY()-b.H/3, TextWidth(text, textSize, false)+3*px, b.H*2/3), 0)
 	}

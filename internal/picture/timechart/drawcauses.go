@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/sim/unseen"
+	"lockstep/web/draw"
 )
 
 // unlabeledPauses returns a cause for each pause whose bar has no room for its text.
@@ -20,7 +21,7 @@ func (d *canvas) unlabeledPauses(p *storyPanel) (causes []cause) {
 
 // chooseCauses returns the text of each cause in each line, or "". It admits the causes by priority in
 // their shortest forms, and lengthens those that have room before it admits any remark. Of the
-// learner's faults, the latest comes first.
+// learner's faults, the latest comes first. The upper line is only for faults and their effects.
 func (d *canvas) chooseCauses(causes []cause, lines int) [][]string {
 	texts := make([][]string, lines)
 	for line := range texts {
@@ -33,13 +34,13 @@ func (d *canvas) chooseCauses(causes []cause, lines int) [][]string {
 		}
 		return line[i] == text
 	}
-	lengthen := func(i int) { // in its own line if possible, and a remark only there
+	lengthen := func(i int) { // in its own line if possible
 		own := slices.IndexFunc(texts, func(line []string) bool { return line[i] != "" })
 		for _, text := range causes[i].texts {
 			if own < 0 || try(texts[own], i, text) {
 				return
 			}
-			if other := texts[len(texts)-1-own]; causes[i].priority != remark && try(other, i, text) {
+			if other := texts[len(texts)-1-own]; causes[i].priority <= effect && try(other, i, text) {
 				texts[own][i] = ""
 				return
 			}
@@ -58,9 +59,10 @@ func (d *canvas) chooseCauses(causes []cause, lines int) [][]string {
 	}
 	for _, remarks := range [...]bool{false, true} {
 		for _, i := range order {
-			for _, line := range texts {
-				if c := &causes[i]; (c.priority == remark) != remarks || try(line, i, c.texts[len(c.texts)-1]) || remarks {
-					break
+			c := &causes[i]
+			if shortest := c.texts[len(c.texts)-1]; (c.priority == remark) == remarks {
+				if placed := c.at >= d.frame.From && try(texts[0], i, shortest); !placed && c.priority <= effect {
+					try(texts[lines-1], i, shortest)
 				}
 			}
 		}
@@ -91,8 +93,11 @@ func (d *canvas) drawCauses(causes []cause, lines int) {
 			if c.who != nobody {
 				class += " owned " + d.identity(c.who).Class
 			}
-			x := d.x(c.at)
-			nearest := min(max(x, left), left+TextWidth(texts[i], resultSize, true))
+			x, w := d.x(c.at), TextWidth(texts[i], resultSize, true)
+			nearest := min(max(x, left), left+w)
+			if line < lines-1 {
+				d.Rect("fold", draw.At(left, y-7*px, w, 14*px), 0)
+			}
 			bolted := slices.ContainsFunc(d.marks, func(m mark) bool { return m.at == c.at && m.style == faultMark && m.row == lockRow })
 			if bolted && (line > 0 || nearest != x) {
 				d.Line("flag", nearest, y+7*px, x, top-9*px)

@@ -62,7 +62,7 @@ func (d *canvas) placeWrite(w *write) (b draw.Box, text string) {
 // admitsTag reports whether the label of a write has room in b. It may cover only the work or the
 // delay that the write is part of.
 func (d *canvas) admitsTag(w *write, b draw.Box) bool {
-	if b.X < d.left || b.Right() > d.area.Right() || covered(b, d.tags) > 0 || intersects(b, d.overlapTagBox()) {
+	if b.X < d.left || b.Right() > d.area.Right() || covered(b, d.tags) > 0 {
 		return false
 	}
 	return !slices.ContainsFunc(d.bars, func(bar bar) bool {
@@ -71,30 +71,27 @@ func (d *canvas) admitsTag(w *write, b draw.Box) bool {
 	})
 }
 
-// overlapTagBox returns the place of the first overlap's label, between the clients' rows. It is
-// empty if there is no overlap.
-func (d *canvas) overlapTagBox() draw.Box {
-	if len(d.overlaps) == 0 {
-		return draw.Box{}
-	}
-	o := d.overlaps[0]
-	b, w := d.box(o.a, o.from, o.to), tagWidth(d.words.Say("scene.two-believe"))
-	x := b.MidX() - w/2
-	if b.W < w/2 { // beside a narrow overlap, which it would hide
-		if x = b.X - w + 2*px; x < d.left {
-			x = b.Right() - 2*px
-		}
-	}
-	return draw.At(min(x, d.area.Right()-w-px), (b.Bottom()+d.boxes[o.b].Y-tagHeight)/2, w, tagHeight)
-}
-
+// drawOverlapTag names the first overlap, between the clients' rows and beside any write's label there.
 func (d *canvas) drawOverlapTag() {
 	if len(d.overlaps) == 0 || d.overlaps[0].from > d.now {
 		return
 	}
-	class := "alarm"
+	o, class, text := d.overlaps[0], "alarm", d.words.Say("scene.two-believe")
 	if d.guarded {
 		class = "caution"
 	}
-	d.tag(class, d.overlapTagBox(), d.words.Say("scene.two-believe"))
+	b, w := d.box(o.a, o.from, o.to), tagWidth(text)
+	lefts := []unit{b.MidX() - w/2, b.X - w + 2*px, b.Right() - 2*px}
+	if b.W < w/2 { // it would hide a narrow overlap
+		lefts = lefts[1:]
+	}
+	for _, tag := range d.tags {
+		lefts = append(lefts, tag.X-w-2*px, tag.Right()+2*px)
+	}
+	middle := (b.Bottom() + d.boxes[o.b].Y) / 2
+	free := slices.IndexFunc(lefts, func(x unit) bool {
+		x = min(x, d.area.Right()-w-px)
+		return x >= d.left-12*px && covered(draw.At(x, middle-6*px, w, 12*px), d.tags) == 0
+	})
+	d.tag(class, draw.At(min(lefts[max(free, 0)], d.area.Right()-w-px), middle-tagHeight/2, w, tagHeight), text)
 }

@@ -10,6 +10,7 @@ import (
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/wire"
+	"lockstep/web/words"
 )
 
 // A Story sums up a run in three lanes: the lock and its two clients. If it has two runs, the second
@@ -100,8 +101,8 @@ func (r *Run) eventsUntil(t trace.Time) []*trace.Event {
 func (r *Run) answered() *trace.Event { return r.Events[min(r.Answer.Seq, len(r.Events)-1)] }
 
 // period returns the times between which the last fault plays out. It begins with the work that the
-// fault met. It ends at the answer, unless that work or an overlap ends soon afterwards. A stop lasts
-// for one TTL, so that the waiting shows.
+// fault met. It ends at the answer, unless that work, an overlap or work that begins with the answer ends
+// soon afterwards. A stop lasts for one TTL, so that the waiting shows.
 func (r *Run) period() (from, to trace.Time) {
 	answer, ttl := r.answered().T, r.Events[0].Clients[0].TTL
 	var fault trace.Time
@@ -124,7 +125,7 @@ func (r *Run) period() (from, to trace.Time) {
 			o, ok := overlapOf(s, other)
 			return ok && o.from <= answer && answer < o.to
 		})
-		if s.End != nil && (overlaps || s.Enter.T <= fault) {
+		if s.End != nil && (overlaps || s.Enter.T <= fault || s.Enter.T == answer) {
 			to = max(to, s.End.T)
 		}
 	}
@@ -204,34 +205,36 @@ func (s *Story) Describe(t trace.Time) string {
 func (p *storyPanel) sentences(now trace.Time) (sentences []string) {
 	var facts []cause
 	add := func(from, to trace.Time, what string) {
-		start := p.span(trace.Duration(from))
+		start := words.RoundedTime(p.words, from)
 		text := p.say("story.at", "time", start, "what", what)
 		if to > now {
 			text = p.say("story.since", "from", start, "what", what)
-		} else if end := p.span(trace.Duration(to)); to > from && end != start {
+		} else if end := words.RoundedTime(p.words, to); to > from && end != start {
 			text = p.say("story.during", "from", start, "to", end, "what", what)
 		}
 		if from <= now {
 			facts = append(facts, cause{at: from, texts: []string{text}})
 		}
 	}
-	for _, c := range p.causes {
+	addBars := func(work bool) {
+		for _, b := range p.bars {
+			if (b.style == keyBar || b.style == workBar) == work && len(b.texts) > 0 {
+				add(b.from, b.to, cmp.Or(b.described, p.named(b.row, b.texts[0])))
+			}
+		}
+	}
+	addBars(true) // at one instant, a fault comes after the work that it meets, and before its effects
+	for _, c := range slices.SortedStableFunc(slices.Values(p.causes), func(a, b cause) int { return cmp.Compare(a.priority, b.priority) }) {
 		if c.known <= now {
 			add(c.at, c.known, cmp.Or(c.described, c.texts[0]))
 		}
 	}
-	for _, b := range p.bars {
-		if b.described != "" {
-			add(b.from, b.to, b.described)
-		} else if len(b.texts) > 0 {
-			add(b.from, b.to, p.named(b.row, b.texts[0]))
-		}
-	}
+	addBars(false)
 	for _, o := range p.overlaps {
 		add(o.from, o.to, p.words.Say("scene.two-believe"))
 	}
 	for _, w := range p.writes {
-		add(w.at, 0, p.named(w.row, w.texts[0]))
+		add(w.at, 0, p.named(w.row, cmp.Or(w.described, w.texts[0])))
 	}
 	slices.SortStableFunc(facts, func(a, b cause) int { return cmp.Compare(a.at, b.at) })
 	if p.title != "" {

@@ -104,7 +104,7 @@ func TestStoriesOfTheRoundsExplainTheirResults(t *testing.T) {
 		"keep-selling/A replica":          "nobody promotes n2|✕ sales stop",
 		"keep-selling/Sentinel":           "n1 crashes|n2 takes over, has key|✓ sales continue",
 		"lose-the-key":                    "crash|copy lost|n2 takes over, no key|two holders",
-		"survive-the-crash/Redlock":       "n1 crashes|5, then 4 of 5 nodes|waits",
+		"survive-the-crash/Redlock":       "n1 crashes|4 of 5 nodes|waits",
 		"survive-the-crash/Two replicas":  "2 copies lost|no key|two holders",
 		"survive-the-crash/Fast failover": "copy lost|no key|two holders",
 		"beat-redlock":                    "5 of 5 nodes|paused 8.5 s, no renewals|A’s lock expires|two holders",

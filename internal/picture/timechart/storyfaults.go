@@ -92,7 +92,11 @@ func (p *storyPanel) addFaults(g *faultGroup) {
 			c.texts[i] = p.say("story.earlier", "what", text)
 		}
 	case first.Kind == trace.Heal:
-		c.tone, c.priority = plain, detail
+		if c.tone = plain; c.priority == learnersFault || first.What == trace.WhatRestart {
+			c.priority = effect
+		} else {
+			c.priority = remark
+		}
 	case first.What != trace.WhatClock || first.T > 0: // a clock that is wrong from the start has no moment
 		p.addMark(g.row, nobody, first.T, faultMark, "")
 	}
@@ -126,6 +130,9 @@ func (p *storyPanel) groupOf(e *trace.Event) *faultGroup {
 			g.more = p.lostInCrash(e)
 		} else {
 			p.readFault(e, row, false)
+		}
+		if e.Data == trace.SignalTerm {
+			return nil // the signal has its own label
 		}
 	case row >= 0 && (e.What == trace.WhatPause || e.What == trace.WhatStall):
 		p.readPause(e, row)
@@ -203,7 +210,7 @@ func (p *storyPanel) crashTexts(names []string) []string {
 	return texts
 }
 
-// lostInCrash says so if a server held a key that no replica got, or that it lacks after its restart.
+// lostInCrash says so if a server held a key that no replica got, or that it lacks when it returns as the one that grants the lock.
 func (p *storyPanel) lostInCrash(e *trace.Event) string {
 	replicas := 0
 	restart := p.next(e, func(next *trace.Event) bool {
@@ -216,11 +223,12 @@ func (p *storyPanel) lostInCrash(e *trace.Event) string {
 	}
 	for _, l := range p.h.Leases {
 		held := string(l.Node) == e.Who && l.Key == p.start.Clients[0].Key && l.Covers(p.events[e.Seq-1])
+		copied := slices.ContainsFunc(p.h.Leases, func(copied *history.Lease) bool { return copied.Origin == l })
 		switch {
-		case !held || slices.ContainsFunc(p.h.Leases, func(copied *history.Lease) bool { return copied.Origin == l }):
-		case replicas > 0:
+		case !held:
+		case replicas > 0 && !copied:
 			return p.count("story.copies-lost", replicas)
-		case restart != nil && !l.Covers(restart):
+		case restart != nil && l.End != nil && l.End.Seq <= restart.Seq && l.End.Kind != trace.Expire && (!copied || string(p.timeline.At(restart).Primary) == e.Who):
 			return p.say("story.key-lost")
 		}
 	}

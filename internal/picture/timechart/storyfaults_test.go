@@ -42,6 +42,7 @@ var faultCases = []struct {
 	want, omit    string // separated by |
 }{
 	{name: "a stale key on the new primary", actions: `{"at":"6s","crash":{"node":"n1"}}`, want: "n1 crashes|B’s key", omit: "has key|has the key"},
+	{name: "an expired key on the new primary", actions: `{"at":"1s","pause":{"client":"A","for":"10s"}},{"at":"7.4s","crash":{"node":"n1"}}`, want: "copy lost|B’s key", omit: "has key|has the key"},
 	{name: "three crashes", actions: `{"at":"1s","crash":{"sentinel":"s1"}},{"at":"1.1s","crash":{"sentinel":"s2"}},{"at":"1.2s","crash":{"node":"n1"}}`, want: "s1, s2 and n1 crash"},
 	{name: "a range of nodes", params: redlock, actions: `{"at":"1s","crash":{"node":"n1"}},{"at":"1.1s","crash":{"node":"n2"}},{"at":"1.2s","crash":{"node":"n3"}}`, want: "n1 to n3 crash"},
 	{name: "a crash before slow work", params: []string{"lock.watchdog", "3s"}, actions: `{"at":"3.2s","crash":{"node":"n1"}},{"at":"3.4s","stall":{"client":"A","for":"8.5s"}}`, want: "n1 crashes|slow work"},
@@ -52,7 +53,7 @@ var faultCases = []struct {
 	{name: "a brief pause", params: single, actions: `{"at":"1s","pause":{"client":"A","for":"100ms"}}`, want: "A: paused 100 ms"},
 	{name: "a pause at the end of the work", params: redlock, actions: `{"at":"3.9s","pause":{"client":"A","for":"8.5s"}}`, want: "paused 8.5 s"},
 	{name: "two pauses", params: append([]string{"fencing", "on"}, single...), actions: `{"at":"1s","pause":{"client":"A","for":"8.5s"}},{"at":"6s","pause":{"client":"B","for":"8.5s"}}`, want: ">rejected<", omit: " < "},
-	{name: "a crashed holder", params: single, actions: `{"at":"1s","crash":{"client":"A"}}`, want: "A crashes|A’s key, no holder"},
+	{name: "a crashed holder", params: single, actions: `{"at":"1s","crash":{"client":"A"}}`, want: "A crashes|lease unheld|>A’s key"},
 	{name: "a deleted key", params: single, actions: `{"at":"1s","command":{"node":"n1","args":["FLUSHALL"]}}`, want: "FLUSHALL by hand"},
 }
 

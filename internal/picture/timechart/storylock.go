@@ -37,6 +37,15 @@ func (p *storyPanel) holdOf(key *history.Lease, e *trace.Event) *history.Hold {
 	return nil
 }
 
+// outdated reports whether a key is a replica's copy of one that had expired or been deleted before an election.
+func outdated(key *history.Lease, election *trace.Event) bool {
+	if key.Origin == nil || key.Origin.End == nil || election == nil {
+		return false
+	}
+	end := key.Origin.End
+	return end.Seq < election.Seq && (end.Kind == trace.Expire || end.Kind == trace.Exec)
+}
+
 func lastsAfter(h *history.Hold, e *trace.Event) bool {
 	return h.Start.Seq <= e.Seq && (h.End == nil || e.Seq < h.End.Seq)
 }
@@ -87,7 +96,7 @@ func (p *storyPanel) lockStates() (states []lockState) {
 				s.key, s.copies = key, n
 			}
 		}
-		if s.key != nil {
+		if s.key != nil && !outdated(s.key, s.nodes.Election) {
 			s.hold = p.holdOf(s.key, e)
 		}
 		if s.down != last.down || s.copies != last.copies || s.hold != last.hold || s.key != nil && !sameKey(s.key, last.key) || e == s.nodes.Election {
@@ -174,8 +183,8 @@ func (p *storyPanel) ttlOf(t *tenure) []string {
 	if set.After.Persistent() {
 		return []string{p.words.Say("scene.slot.no-ttl"), p.words.Say("scene.no-ttl")}
 	}
-	length := t.to.Sub(t.from)
-	if off := length - set.TTL(); key.Origin == nil && t.to != never && max(off, -off) <= length/20 {
+	length, expires := t.to.Sub(t.from), key.End != nil && key.End.Kind == trace.Expire && key.Origin == nil && set == key.TTLs[len(key.TTLs)-1]
+	if off := length - set.TTL(); expires && max(off, -off) <= length/20 {
 		return []string{p.say("ttl", "time", p.span(set.TTL()))}
 	}
 	return nil
@@ -199,7 +208,8 @@ func (p *storyPanel) addHold(t *tenure) {
 	for _, f := range t.key.TTLs {
 		if f.Purpose == trace.ToExtend && t.from <= f.T && f.T < t.to {
 			p.addMark(lockRow, nobody, f.T, flagMark, "")
-			p.addCause(f.T, plain, remark, p.say("story.renews")).who = who
+			c := p.addCause(f.T, plain, remark, p.say("story.renews"))
+			c.who, c.described = who, p.say("story.renews.described", "who", t.key.Owner)
 		}
 	}
 }
@@ -223,12 +233,12 @@ func (p *storyPanel) addUnheldKey(t *tenure) {
 // readLoss labels the event that has ended a tenure, unless that is its release or a fault.
 func (p *storyPanel) readLoss(t *tenure, e *trace.Event) {
 	owner, r := t.key.Owner, remark
-	working := t.hold != nil && p.working(owner, e.T) || p.working(owner, e.T) && p.working(owner, t.from)
+	working := t.hold != nil && p.working(owner, e.T)
 	if working {
 		r = effect
 	}
 	switch {
-	case e.Kind == trace.Expire && (t.hold != nil || working):
+	case e.Kind == trace.Expire && t.hold != nil:
 		p.addCause(e.T, plain, r, p.say("story.expires", "who", owner), p.say("expires"))
 	case e.Kind == trace.Expire && t.to-t.from >= p.brief():
 		p.addCause(e.T, plain, r, p.say("story.key.expires"), p.say("expires"))

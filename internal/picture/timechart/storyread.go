@@ -55,6 +55,8 @@ type write struct {
 	texts   []string // alternatives, longest first
 	blocked bool
 	harmful trace.Time // from when it is known to be part of the damage, or never
+
+	described string // replaces its text in the description
 }
 
 // readPanel reads a run up to a time.
@@ -191,6 +193,7 @@ func (p *storyPanel) readWrites() {
 		w := &p.writes[i]
 		for _, receipt := range outcome.Receipts {
 			if receipt.Event.Seq == e.Seq && receipt.Result == labels.WriteOverwritten {
+				w.described = p.say("story.overwritten", "what", w.texts[0])
 				w.texts, w.harmful = []string{p.words.Say(receipt.Label)}, p.end
 			}
 		}
