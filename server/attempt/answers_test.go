@@ -19,7 +19,7 @@ import (
 	"lockstep/web/words"
 )
 
-var update = flag.Bool("update", false, "rewrite testdata/rounds.txt")
+var update = flag.Bool("update", false, "rewrite the transcripts in testdata")
 
 // answer returns when a move is answered, and the generated words.
 func (l *learner) answer(x *lesson.Challenge, r *run.Run) (trace.Time, string) {

@@ -26,7 +26,10 @@ type learner struct {
 func newLearner(t *testing.T) *learner {
 	l := &learner{T: t, engine: world.NewEngine()}
 	t.Cleanup(l.engine.Close)
-	l.course = must(lesson.Load(lessons.FS, lesson.Options{Phrases: catalogs(t), Source: lock.Source, BuiltIn: lessons.FS, Defer: new(lesson.Deferral)}))
+	later := &lesson.Deferral{NewPlayer: func() (func(*run.Run) ([]trace.Event, error), func()) {
+		return lesson.Playing(coursetest.Library(t), l.engine), func() {}
+	}}
+	l.course = must(lesson.Load(lessons.FS, lesson.Options{Phrases: catalogs(t), Source: lock.Source, BuiltIn: lessons.FS, Defer: later}))
 	return l
 }
 
