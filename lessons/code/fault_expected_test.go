@@ -23,6 +23,7 @@ type expectation struct {
 var expectations = []expectation{
 	{"closed connection", leavesLock, "#key-stays", `
 		fencing/report.mjs how-long/two.mjs locks-and-idempotency/charge.mjs one-node-is-not-enough/wait.mjs
+		redlock-in-five-steps/Redlock.java
 		redlock-in-five-steps/lock.go redlock-in-five-steps/lock.mjs releasing-safely/release.mjs
 		run-once/once.shutdown.mjs shared-locks/semaphore.mjs the-watchdog/watchdog.mjs using-a-library/using.mjs`},
 	{"closed connection", overlaps, "session", `database-locks/locks.advisory.go database-locks/locks.advisory.mjs`},
@@ -36,7 +37,8 @@ var expectations = []expectation{
 	{"lost reply", leavesLock, "#key-stays", `
 		cache-stampede/lock.mjs check-up/job.mjs
 		fencing/report.mjs how-long/two.mjs locks-and-idempotency/charge.mjs one-node-is-not-enough/wait.mjs
-		redisson/FencedStock.java redisson/FlashSale.java redisson/Locks.java redlock-in-five-steps/lock.mjs
+		redisson/FencedStock.java redisson/FlashSale.java redisson/Locks.java redlock-in-five-steps/Redlock.java
+		redlock-in-five-steps/lock.mjs
 		releasing-safely/release.mjs run-once/once.shutdown.mjs shared-locks/semaphore.mjs the-first-lock/lock.go
 		the-first-lock/lock.mjs the-watchdog/watchdog.mjs using-a-library/charge.mjs using-a-library/mutex.mjs
 		using-a-library/using.mjs`},
@@ -62,7 +64,7 @@ var expectations = []expectation{
 		the-first-lock/lock.go the-first-lock/lock.mjs`},
 	{"slow work", overlaps, "overlap", `
 		releasing-safely/SafeRelease.java releasing-safely/release.go releasing-safely/release.mjs`},
-	{"slow work", overlaps, "validity", `redlock-in-five-steps/lock.mjs`},
+	{"slow work", overlaps, "validity", `redlock-in-five-steps/Redlock.java redlock-in-five-steps/lock.mjs`},
 	{"slow work", overlaps, "slow-rebuild", `
 		cache-stampede/lock.mjs cache-stampede/soft.mjs do-you-need-redlock/cache.go
 		do-you-need-redlock/cache.mjs`},
@@ -101,6 +103,7 @@ var expectations = []expectation{
 		locks-and-idempotency/stock.mjs rate-limiting/atomic.mjs rate-limiting/fixed-window.mjs
 		rate-limiting/sliding-counter.mjs rate-limiting/sliding-log.mjs rate-limiting/token-bucket.mjs
 		redisson/FencedStock.java redisson/FlashSale.java redisson/LockFreeSale.java redisson/Locks.java
+		redlock-in-five-steps/Redlock.java
 		shared/Lettuce.java shared/node-redis.mjs streams/claim.mjs streams/idempotent.mjs streams/pubsub.mjs
 		thundering-herds/absence.mjs thundering-herds/bloom.mjs write-through/versioned.mjs`},
 	{"failover", exits, "exits", `streams/claim.mjs`},
@@ -123,7 +126,8 @@ var expectations = []expectation{
 		run-once/once.go run-once/once.mjs shared-locks/semaphore.go shared-locks/semaphore.mjs
 		stuck-locks/traced.go stuck-locks/traced.mjs the-first-lock/FirstLock.java the-first-lock/lock.go
 		the-first-lock/lock.mjs the-watchdog/watchdog.go the-watchdog/watchdog.mjs using-a-library/charge.go
-		using-a-library/charge.mjs using-a-library/mutex.mjs using-a-library/using.go using-a-library/using.mjs`},
+		using-a-library/charge.mjs using-a-library/mutex.mjs using-a-library/using.go using-a-library/using.mjs
+		redlock-in-five-steps/Redlock.java the-watchdog/Watchdog.java`},
 	{"SIGTERM", losesMessage, "at-most-once", `streams/pubsub.mjs`},
 }
 
