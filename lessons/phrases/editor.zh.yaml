@@ -4,6 +4,7 @@ editor.lede: "粘贴或编写一把 Node.js 锁，然后检查它有没有 bug�
 editor.run: "运行"
 editor.edit: "编辑"
 editor.check: "运行测试"
+editor.download: "下载 {file}"
 editor.reset: "重置代码"
 editor.restore: "恢复我的草稿"
 editor.source: "JavaScript 代码"

@@ -17,6 +17,27 @@ function firstWithCause(checks, i) {
 }
 
 /**
+ * Offers the part of a solution above the starter's line "// End of NAME.mjs", if it has one.
+ * The file keeps the starter's opening comment, which states its limits.
+ * @param {() => string} solution
+ */
+function offerDownload(solution) {
+  const starter = /** @type {HTMLTextAreaElement} */ (byId("program-source")).defaultValue;
+  const [marker, file] = starter.match(/^\/\/ End of ([\w-]+\.m?js)\b/m) ?? [];
+  if (!marker || !file) return;
+  const limits = starter.match(/^(\/\/.*\n)*/)?.[0] ?? "";
+  const button = byId("program-download");
+  button.hidden = false;
+  button.textContent = button.textContent?.replace("{file}", file) ?? file;
+  button.onclick = () => {
+    const code = solution().replaceAll("\r\n", "\n").split(marker)[0].replace(limits, "").trim();
+    const href = URL.createObjectURL(new Blob([`${limits}\n${code}\n`], { type: "text/javascript" }));
+    Object.assign(document.createElement("a"), { href, download: file }).click();
+    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  };
+}
+
+/**
  * @param {object} page
  * @param {(run: ProgramRun, code: ProgramReply) => void} page.open Opens a run at its moment.
  * @param {(line: number) => void} page.focus Moves the cursor to a line.
@@ -51,6 +72,7 @@ export function createChecks({ open, focus, reveal }) {
   buttons.forEach((button, i) => {
     button.onclick = () => replay(graded.checks?.[i]);
   });
+  offerDownload(() => graded.source ?? "");
   fold.onclick = () => fold.setAttribute("aria-expanded", String(fold.getAttribute("aria-expanded") !== "true"));
   byId("exercise-moment").onclick = () => replay(selected);
   byId("exercise-line").onclick = () => focus(selected?.failure?.line ?? 1);

@@ -197,6 +197,15 @@ var submissions = map[string][]submission{
 		stored("using-ignores-signal", 3, "write()", "still wrote"),
 		stored("using-pings-instead", 3, "write()", "still wrote"),
 	},
+	"write-module": {
+		right("a renewal every third of the TTL", "ttl / 4", "ttl / 3"),
+		right("no deadline of its own", "if (start >= expiresAt) return abort();", ""),
+		wrong("a constant token", 8, "redis.eval", "token", `redis.call("incr", KEYS[2])`, "1"),
+		wrong("no renewal", 1, "redis.eval", "", "ttl / 4", "ttl * 4"),
+		wrong("no abort", 3, "enter(", "lost A’s key", `lost.abort(new Error("lock lost"))`, "{}"),
+		wrong("a plain DEL", 7, "redis.eval", "", "== ARGV[1] then\n  return redis.call(\"del\"", "then\n  return redis.call(\"del\""),
+		wrong("a blind renewal", 6, "redis.eval", "", "== ARGV[1] then\n  return redis.call(\"pexpire\"", "then\n  return redis.call(\"pexpire\""),
+	},
 	"write-fencing": {
 		right("SET and INCR in a transaction", evalAcquire, `await redis.multi().set(key, token, {NX: true, PX: 5000}).incr("fence").exec().then(([ok, n]) => ok && n)`),
 		right("EVALSHA", "redis.eval(ACQUIRE", "redis.evalSha(await redis.scriptLoad(ACQUIRE)"),
