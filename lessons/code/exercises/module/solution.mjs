@@ -1,7 +1,7 @@
 // A lock on one Redis server, for a connected node-redis client.
 //
 // A holder can pause until its lock has expired, so the resource must
-// check the fencing tokens: it rejects a token lower than one it has seen.
+// check the fencing tokens, and reject one that is lower than the last.
 // The tokens come from a counter in Redis, which can repeat after a
 // failover or a restart. If that would damage data, let the resource
 // issue the tokens, or use a version column.
@@ -41,12 +41,10 @@ return 0`;
 export async function withLock(redis, name, task, { ttl = 3000, wait = 60_000 } = {}) {
   const keys = [`lock:{${name}}`, `fence:{${name}}`];
   const args = { keys, arguments: [randomUUID(), `${ttl}`] };
-  /** @param {string} script */
-  const run = async (script) => Number(await redis.eval(script, args));
 
   const deadline = performance.now() + wait;
   let fence;
-  while (!(fence = await run(ACQUIRE))) {
+  while (!(fence = Number(await redis.eval(ACQUIRE, args)))) {
     if (performance.now() >= deadline) throw new Error("lock is busy");
     await sleep(200 + Math.random() * 200);
   }
@@ -58,7 +56,7 @@ export async function withLock(redis, name, task, { ttl = 3000, wait = 60_000 } 
     const start = performance.now();
     if (start >= expiresAt) return abort(); // Redis has stopped replying
     try {
-      if (await run(RENEW)) expiresAt = start + ttl;
+      if (await redis.eval(RENEW, args)) expiresAt = start + ttl;
       else abort();
     } catch (err) {
       console.error(err); // The next tick tries again.
@@ -69,7 +67,8 @@ export async function withLock(redis, name, task, { ttl = 3000, wait = 60_000 } 
     return await task({ fence, signal: lost.signal });
   } finally {
     clearInterval(timer);
-    await run(RELEASE).catch(console.error); // keeps the task's own error
+    // An error here would hide the task's own.
+    await redis.eval(RELEASE, args).catch(console.error);
   }
 }
 
@@ -78,10 +77,10 @@ export async function withLock(redis, name, task, { ttl = 3000, wait = 60_000 } 
 import { createClient } from "redis";
 import { enter, leave, read, wait, write } from "lockstep";
 
-const client = createClient().on("error", console.error);
-await client.connect();
+const redis = createClient().on("error", console.error);
+await redis.connect();
 try {
-  await withLock(client, "report", async ({ fence, signal }) => {
+  await withLock(redis, "report", async ({ fence, signal }) => {
     enter({ fence });
     try {
       await read();
@@ -93,5 +92,5 @@ try {
     }
   });
 } finally {
-  client.destroy();
+  redis.destroy();
 }
