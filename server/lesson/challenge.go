@@ -55,6 +55,9 @@ type Challenge struct {
 	Cards   []repairs.Card
 	Sliders []repairs.Slider
 
+	// Control moves the fault that the cards repair. It may be nil.
+	Control *repairs.Control
+
 	// Replies say why first taps lose. No two cover the same tap.
 	Replies []tapreply.Reply
 
@@ -62,7 +65,9 @@ type Challenge struct {
 	// repeated while it holds the lock. It is "" if the challenge has no such rule.
 	NextHolder string
 
-	solution solution
+	solution  solution
+	control   *Control
+	controlAt strictyaml.Value
 	localizer
 }
 
@@ -93,7 +98,7 @@ func (c *compiler) readChallenge(at location, text []byte) (*blockNode, error) {
 			return nil, at.errorf("choices lists %s, which is not editable; add it to knobs", path)
 		}
 	}
-	if err := errors.Join(c.linkCards(at, x), x.checkSliders(at)); err != nil {
+	if err := errors.Join(c.linkCards(at, x), x.checkSliders(at), x.checkControlKeys()); err != nil {
 		return nil, err
 	}
 	x.Solved = x.Run
@@ -129,6 +134,7 @@ func (c *compiler) challengeFields(x *Challenge) map[string]strictyaml.Reader {
 		"choices":     x.readChoices,
 		"cards":       c.readCards(x),
 		"sliders":     x.readSliders,
+		"control":     c.readChallengeControl(x),
 		"most":        strictyaml.Into(&x.Most, parseCount),
 		"hints":       c.inlineList(&x.Hints, "[Look at the clock of n3.]"),
 		"moments":     x.readMoments,
@@ -196,7 +202,7 @@ func (c *compiler) verifyChallenge(at location, x *Challenge) error {
 	if x.Goal.Met(events) {
 		return at.errorf("the goal %s is already met by the unmodified run; change the goal or the parameters", x.Goal)
 	}
-	s := x.solution.at
+	s, start := x.solution.at, events
 	if b := x.Breach(&x.Solved); b != nil {
 		return s.Errorf("the solution breaks the challenge's rules: %s", b.text(x))
 	}
@@ -211,7 +217,7 @@ func (c *compiler) verifyChallenge(at location, x *Challenge) error {
 	if !x.Goal.Met(events) {
 		return s.Errorf("the solution does not meet the goal %s; the verdict is %s", x.Goal, events[len(events)-1].Verdict)
 	}
-	if err := c.verifyCards(at, x); err != nil {
+	if err := errors.Join(c.verifyCards(at, x), c.verifyChallengeControl(x, start)); err != nil {
 		return err
 	}
 	if x.NextHolder != "" {
@@ -265,6 +271,9 @@ func (x *Challenge) structure() string {
 	}
 	if len(x.Sliders) > 0 {
 		parts = append(parts, "sliders", x.Sliders)
+	}
+	if x.control != nil {
+		parts = append(parts, "control", x.control.structure())
 	}
 	if len(x.Choices) > 0 {
 		parts = append(parts, "choices", x.Choices)

@@ -94,9 +94,7 @@ func (c *compiler) readControl(v strictyaml.Value) (*Control, error) {
 			nodes, err = x.readNodes(v)
 			return err
 		},
-		"outcomes": func(v strictyaml.Value) error {
-			return v.Each("[{when: violated(double-charge), tone: bad, label: Charged twice}]", func(v strictyaml.Value) error { return c.readOutcome(x, v) })
-		},
+		"outcomes": c.readOutcomes(x),
 		"at": func(v strictyaml.Value) error {
 			x.at = new(trace.Time)
 			return strictyaml.Into(x.at, parseTime)(v)
@@ -217,6 +215,12 @@ func (x *Control) readNodes(v strictyaml.Value) ([]toggle, error) {
 	return nodes, nil
 }
 
+func (c *compiler) readOutcomes(x *Control) strictyaml.Reader {
+	return func(v strictyaml.Value) error {
+		return v.Each("[{when: violated(double-charge), tone: bad, label: Charged twice}]", func(v strictyaml.Value) error { return c.readOutcome(x, v) })
+	}
+}
+
 func (c *compiler) readOutcome(x *Control, v strictyaml.Value) error {
 	if n := len(x.outcomes); n > 0 && x.outcomes[n-1].when == nil {
 		return v.Errorf("this outcome can never match; move the one with when: otherwise to the end")
@@ -237,10 +241,9 @@ func (c *compiler) readOutcome(x *Control, v strictyaml.Value) error {
 	return err
 }
 
-// checkControl validates a scene's control against the scene's own events. It simulates at
+// checkControl validates a control against the events of its block's run r. It simulates at
 // most one run; [Scene.VerifyControl] simulates the rest.
-func (c *compiler) checkControl(s *Scene, events []trace.Event) error {
-	x := s.Control
+func (c *compiler) checkControl(x *Control, r run.Run, at strictyaml.Value, events []trace.Event) error {
 	var nodes, clients []string
 	for _, n := range events[0].Nodes {
 		nodes = append(nodes, string(n.ID))
@@ -250,11 +253,11 @@ func (c *compiler) checkControl(s *Scene, events []trace.Event) error {
 	}
 	for _, t := range x.toggles {
 		if t.node && !slices.Contains(nodes, t.label) {
-			return s.controlAt.Errorf("the scene has no node %q; %s", t.label, strictyaml.Suggest(t.label, nodes))
+			return at.Errorf("the scene has no node %q; %s", t.label, strictyaml.Suggest(t.label, nodes))
 		}
 	}
 	if x.validityOf != "" && !slices.Contains(clients, x.validityOf) {
-		return s.controlAt.Errorf("validity: the scene has no client %q; %s", x.validityOf, strictyaml.Suggest(x.validityOf, clients))
+		return at.Errorf("validity: the scene has no client %q; %s", x.validityOf, strictyaml.Suggest(x.validityOf, clients))
 	}
 	for _, rule := range x.outcomes {
 		if rule.when == nil {
@@ -267,12 +270,12 @@ func (c *compiler) checkControl(s *Scene, events []trace.Event) error {
 	if x.slider == nil {
 		return nil
 	}
-	initial, err := c.traces.get(x.vary(s.Run, x.initial()))
+	initial, err := c.traces.get(x.vary(r, x.initial()))
 	if err != nil {
-		return s.controlAt.Errorf("%v", err)
+		return at.Errorf("%v", err)
 	}
 	if trace.Same(because.Pointers(initial), because.Pointers(events)) < len(events) {
-		return s.controlAt.Errorf("the slider starts at %v, which changes the scene; set value to the scene's own %s", x.slider.values[x.slider.initial], x.slider.params[0])
+		return at.Errorf("the slider starts at %v, which changes the scene; set value to the scene's own %s", x.slider.values[x.slider.initial], x.slider.params[0])
 	}
 	return nil
 }

@@ -127,7 +127,7 @@ func (c *compiler) compileScene(doc *ast.Document, n ast.Node, at location, text
 		}
 	}
 	if s.Control != nil {
-		if err := c.checkControl(s, events); err != nil {
+		if err := c.checkControl(s.Control, s.Run, s.controlAt, events); err != nil {
 			c.report(err)
 		}
 	}

@@ -45,6 +45,9 @@ func (c *checker) checkMoves() {
 			if list := unexplained(played); list != "" {
 				c.advise(Problem{l.File, b.Line, "these moves lose without a reason: " + list + "; add replies for the taps, and after for the cards"})
 			}
+			for _, text := range c.stripMistakes(x, played) {
+				c.warn(Problem{l.File, b.Line, text})
+			}
 			for _, reply := range x.Replies {
 				for _, text := range replyMistakes(&reply, played) {
 					c.warn(Problem{l.File, reply.Line, text})

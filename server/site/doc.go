@@ -12,6 +12,7 @@
 //	/{lang}/play[/{scenario}]   the playground
 //	[/{lang}]/rounds            the first unsolved round
 //	/{lang}/rounds/{slug}       the ending of the rounds
+//	/{lang}/strips/{slug}/...   the pictures of a challenge's control, and the ending's table
 //	/{lang}/code                the program editor
 //	[/{lang}]/teach             the ready-made talks
 //	/{lang}/room[/{code}]       rooms, in which a presenter leads an audience

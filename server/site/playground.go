@@ -95,6 +95,9 @@ func (pp *playgroundPages) serveStage(w http.ResponseWriter, r *http.Request, la
 	if spec.simple {
 		key += " simple"
 	}
+	if spec.puzzle != nil {
+		key += " puzzle"
+	}
 	p, err := pp.cache.get(r.Context(), key, func() (*page, error) {
 		v, err := pp.stage.build(r.Context(), lang, spec, spec.path())
 		if err != nil {

@@ -17,6 +17,7 @@ type challengeView struct {
 	*puzzleView               // the challenge that the page opens with
 	Puzzles     []*puzzleView // all that it can show without loading another page
 	Game        *rounds.Game  // nil outside the rounds
+	Trail       *puzzleTrail  // may be nil
 	Lesson      *lesson.Lesson
 	Lang        string // the lesson's language, if it differs from the page's
 
@@ -41,12 +42,16 @@ func (pp *playgroundPages) serveChallenge(w http.ResponseWriter, r *http.Request
 		pp.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
-	pp.serveStage(w, r, lang, stageSpec{scenario: definition, run: x.Run, lesson: l, challenge: x})
+	spec := stageSpec{scenario: definition, run: x.Run, lesson: l, challenge: x}
+	if r.URL.Query().Has("puzzle") {
+		spec.puzzle = newPuzzleTrail(pp.course, lang, slug+"/"+id)
+	}
+	pp.serveStage(w, r, lang, spec)
 }
 
 // challengeView describes the challenge of page v, whose editable parameters are knobs.
 func (b *stageBuilder) challengeView(ctx context.Context, v *view, spec *stageSpec, knobs []playground.Knob) (*challengeView, error) {
-	x := &challengeView{Lesson: spec.lesson, Game: rounds.Of(spec.lesson), lessons: "../"}
+	x := &challengeView{Lesson: spec.lesson, Game: rounds.Of(spec.lesson), Trail: spec.puzzle, lessons: "../"}
 	if spec.start != nil { // a room's pages are elsewhere
 		x.lessons = v.Root + v.Lang + "/lesson/"
 	}
@@ -105,6 +110,9 @@ func (v *view) describeChallenge(spec *stageSpec) {
 			}
 		}
 	}
+	if spec.puzzle != nil {
+		x.Title = spec.puzzle.Title
+	}
 	v.Title = x.Title + " · " + spec.lesson.Title + " · Lockstep"
 	v.Description = spec.lesson.Summary
 	if x.Challenge.Game != nil {
@@ -113,6 +121,12 @@ func (v *view) describeChallenge(spec *stageSpec) {
 	}
 	v.Canonical = spec.lesson.Lang + "/" + spec.path()
 	v.Translations = v.translationsOf(spec.lesson)
+	if spec.puzzle != nil {
+		v.Languages = slices.Clone(v.Languages)
+		for i := range v.Languages {
+			v.Languages[i].Address += "?puzzle"
+		}
+	}
 }
 
 // Rebased returns text from the lesson with links that work on the challenge's page.
@@ -126,6 +140,11 @@ func (x *challengeView) Back() string { return x.lessons + x.Slug + "#" + x.ID }
 // AllowsActions reports whether any of the page's challenges allows an action.
 func (x *challengeView) AllowsActions() bool {
 	return slices.ContainsFunc(x.Puzzles, func(p *puzzleView) bool { return len(p.taps.Allow) > 0 })
+}
+
+// NeedsStrips reports whether the page has a control, or may show the table of a game with one.
+func (x *challengeView) NeedsStrips() bool {
+	return x.Control != nil || x.Game != nil && slices.ContainsFunc(x.Game.Challenges(), func(c *lesson.Challenge) bool { return c.Control != nil })
 }
 
 // Offers names the tallest controls of the page's challenges.

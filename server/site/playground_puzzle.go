@@ -34,6 +34,7 @@ type puzzleView struct {
 	Sliders       []sliderView
 	NumberedHints []hint
 	TapReplies    []tapReply
+	WinningTaps   string // link of the solution as a learner taps it, with each fault just after its moment
 
 	Hidden     bool              // the page opens with another challenge
 	Round      string            // such as "Round 1 of 4"; empty outside the rounds
@@ -78,6 +79,12 @@ func (b *stageBuilder) puzzleView(ctx context.Context, say phrase.Catalog, x *le
 	if err != nil {
 		return nil, err
 	}
+	tapped := x.Solved
+	tapped.Actions = slices.Clone(tapped.Actions)
+	for i := range tapped.Actions {
+		tapped.Actions[i].At++
+	}
+	p.WinningTaps = b.library.Link(&tapped)
 	p.TapReplies = b.tapReplies(say, x, played.Events)
 	p.Answer = answerTo(say, x, &x.Run, played.Events)
 	if !p.Tapped() {

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"slices"
 	"strings"
 
 	"lockstep/server/internal/course/rounds"
@@ -29,6 +30,27 @@ func entryOf(challenges []*lesson.Challenge) *roundsEntry {
 		names = append(names, x.Slug+"/"+x.ID)
 	}
 	return &roundsEntry{names[0], strings.Join(names, " ")}
+}
+
+// puzzleTrail places a lesson's challenge among the puzzles that end the rounds.
+type puzzleTrail struct {
+	Title  string
+	Next   string // SLUG/ID; empty after the last
+	Rounds *lesson.Lesson
+}
+
+// newPuzzleTrail returns nil if the ending does not link to the named challenge.
+func newPuzzleTrail(course *lesson.Course, lang, name string) *puzzleTrail {
+	game := rounds.Front(course, lang)
+	if game == nil {
+		return nil
+	}
+	puzzles := append(game.Puzzles(course, lang), rounds.Puzzle{})
+	i := slices.IndexFunc(puzzles, func(p rounds.Puzzle) bool { return p.Name == name })
+	if i < 0 {
+		return nil
+	}
+	return &puzzleTrail{puzzles[i].Title, puzzles[i+1].Name, game.Lesson}
 }
 
 // challengeGroup is a section of the scenario list that holds rounds or challenges.

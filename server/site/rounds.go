@@ -7,10 +7,12 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
+	"strings"
 
 	"lockstep/internal/picture/timechart"
 	"lockstep/server/internal/course/overview"
 	"lockstep/server/internal/course/rounds"
+	"lockstep/server/internal/course/strips"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
@@ -73,6 +75,10 @@ func (rp *roundsPages) serveEnding(w http.ResponseWriter, r *http.Request) {
 		if v.Ending, err = rp.stage.endingView(r.Context(), v, game); err != nil {
 			return nil, err
 		}
+		for _, puzzle := range game.Puzzles(rp.course, lang) {
+			href := `href="` + v.Ending.Lessons + puzzle.Name
+			v.Ending.Text = template.HTML(strings.ReplaceAll(string(v.Ending.Text), href+`"`, href+`?puzzle"`))
+		}
 		return renderPage(rp.template, v)
 	})
 	switch {
@@ -88,20 +94,19 @@ type endingView struct {
 	*rounds.Game
 	Lang    string // the lesson's language, if it differs from the page's
 	Text    template.HTML
-	Stories []resultStory
-	Lessons string // relative URL of the folder of lessons
+	Table   template.HTML // with empty cells, because no page waits for a strip; "" without controls
+	Stories []resultStory // if there is no table
+	Lessons string        // relative URL of the folder of lessons
 }
 
-// resultStory is the story of a round's result, and its runs without words.
+// resultStory is the story of a round's result.
 type resultStory struct {
 	rounds.Result
-	Picture       template.HTML
-	Break, Repair template.HTML // Repair may be empty
-	RepairName    string
+	Picture template.HTML
 }
 
-// The sizes of the ending's pictures.
-const storyWidth, storyHeight, thumbnailWidth = 400, 310, 170
+// The size of the ending's stories.
+const storyWidth, storyHeight = 400, 310
 
 func (b *stageBuilder) endingView(ctx context.Context, v *view, game *rounds.Game) (*endingView, error) {
 	x := &endingView{Game: game, Lessons: v.Root + v.Lang + "/lesson/"}
@@ -109,6 +114,10 @@ func (b *stageBuilder) endingView(ctx context.Context, v *view, game *rounds.Gam
 		x.Lang = game.Lesson.Lang
 	}
 	x.Text = rebaseLinks(game.Ending, x.Lessons, game.Lesson.Slug)
+	if table := strips.NewTable(v.phrases, game); table != nil {
+		x.Table = template.HTML(table.Picture(strips.Layouts["short"], false, draw.Options{Lang: v.Lang, ID: "table"}).SVG())
+		return x, nil
+	}
 	key := v.Lang + "/" + game.Lesson.Slug // the pages of every room share them
 	if stories, ok := b.endings.Load(key); ok {
 		x.Stories = stories.([]resultStory)
@@ -122,16 +131,9 @@ func (b *stageBuilder) endingView(ctx context.Context, v *view, game *rounds.Gam
 		if len(runs) == 0 {
 			continue
 		}
-		picture := func(name string, width, height int, firstOnly bool) template.HTML {
-			story := &timechart.Story{Words: v.phrases, Runs: runs, FirstOnly: firstOnly}
-			return template.HTML(story.Picture(width, height, draw.Options{Lang: v.Lang, ID: "ending-" + name + strconv.Itoa(i)}).SVG())
-		}
-		s := resultStory{Result: result, Picture: picture("story", storyWidth, storyHeight, false)}
-		s.Break = picture("break", thumbnailWidth, timechart.ThumbnailHeight, true)
-		if len(runs) > 1 {
-			s.Repair, s.RepairName = picture("repair", thumbnailWidth, timechart.ThumbnailHeight, false), runs[1].Title
-		}
-		x.Stories = append(x.Stories, s)
+		story := &timechart.Story{Words: v.phrases, Runs: runs}
+		picture := story.Picture(storyWidth, storyHeight, draw.Options{Lang: v.Lang, ID: "ending-story" + strconv.Itoa(i)})
+		x.Stories = append(x.Stories, resultStory{result, template.HTML(picture.SVG())})
 	}
 	b.endings.Store(key, x.Stories)
 	return x, nil

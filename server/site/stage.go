@@ -39,6 +39,7 @@ type stageSpec struct {
 	run       run.Run
 	lesson    *lesson.Lesson    // the challenge's lesson
 	challenge *lesson.Challenge // nil outside a challenge
+	puzzle    *puzzleTrail      // nil unless the ending of the rounds has led to the challenge
 	start     *trace.Time       // the start time in a room, which avoids revealing the outcome; nil outside a room
 
 	lab    bool // a playground page, with experiments and the scenario picker

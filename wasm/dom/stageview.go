@@ -141,9 +141,8 @@ func width(el js.Value) int {
 	return el.Get("clientWidth").Int()
 }
 
-// measure reads the width available to the diagram, and whether the story has a place of its own.
+// measure reads the width available to the diagram.
 func (b *stageView) measure() {
-	b.aside.visible = width(b.elements[labpart.StoryAside]) > 0
 	b.diagram.width = width(b.elements[stage.Space])
 }
 

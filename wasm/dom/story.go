@@ -10,13 +10,12 @@ import (
 	"lockstep/web/draw"
 )
 
-// The size of the story beside the picture. story.css scales it.
-const asideWidth, asideHeight = 420, 330
+// The size of a saved story.
+const savedWidth, savedHeight = 420, 330
 
-// storyAside is a stage's story, and its picture beside the machines.
+// storyAside is a stage's story, and the hidden picture of it that Share saves.
 type storyAside struct {
 	picture
-	visible bool // the layout has room for it
 
 	story, drawn *timechart.Story
 	whole        bool
@@ -25,10 +24,10 @@ type storyAside struct {
 // SetStory makes the picture's lanes a story, or ordinary lanes again if s is nil.
 func (b *stageView) SetStory(s *timechart.Story, whole bool) { b.aside.story, b.aside.whole = s, whole }
 
-// DrawStoryAside draws the story in its own place. Share can save it from there even if it is hidden.
-func (b *stageView) DrawStoryAside(t trace.Time, always bool) {
+// DrawStoryToSave draws the story in a hidden place, or clears that place.
+func (b *stageView) DrawStoryToSave(t trace.Time, wanted bool) {
 	a, o := &b.aside, &b.figure.topology.options
-	if a.story == nil || !a.visible && !always {
+	if a.story == nil || !wanted {
 		if a.drawn != nil {
 			a.drawn = nil
 			a.clear(b.changes())
@@ -41,7 +40,7 @@ func (b *stageView) DrawStoryAside(t trace.Time, always bool) {
 	same := a.drawn == a.story
 	a.drawn = a.story
 	a.show(b.changes(), same, t, func(p *draw.Picture) {
-		a.story.Redraw(p, asideWidth, asideHeight, t, draw.Options{Lang: o.Lang, ID: o.ID + "-story"})
+		a.story.Redraw(p, savedWidth, savedHeight, t, draw.Options{Lang: o.Lang, ID: o.ID + "-story"})
 	})
 }
 
@@ -56,4 +55,9 @@ func (b *stageView) Repair(challenge, link string) (card string, ok bool) {
 		ok = ok || data(goals.Index(i), "for") == challenge
 	}
 	return card, ok
+}
+
+// HasStrips reports whether the page compares a challenge's cards by their strips.
+func (b *stageView) HasStrips(challenge string) bool {
+	return !b.figure.root.Call("querySelector", `[data-strips][data-for="`+challenge+`"]`).IsNull()
 }

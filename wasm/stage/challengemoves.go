@@ -134,8 +134,7 @@ func (m *challengeMoves) adjust(arg string) {
 	m.repair(p, &r)
 }
 
-// repair replays p's fault in run r. It skips the first acquisition if the shown run has one with
-// the same kind of lock.
+// repair replays p's fault in run r, from shortly before it differs from the shown run.
 func (m *challengeMoves) repair(p *puzzle, r *run.Run) {
 	seen := m.playback.shown
 	if !m.replaceAttempt(p, r) {
@@ -143,20 +142,9 @@ func (m *challengeMoves) repair(p *puzzle, r *run.Run) {
 	}
 	m.result.recordAttempt(0, true)
 	m.editor.showEdit(&transition{order: 1, happened: -1, onShown: func() {
-		if l := m.playback.shown; firstAcquisition(seen) > 0 && l.events[0].Clients[0].Lock == seen.events[0].Clients[0].Lock {
-			m.result.from = firstAcquisition(l)
-		}
+		m.result.from = repairStart(seen.events, m.playback.shown.events)
 		m.playback.pauseAt(m.result.from)
 	}})
-}
-
-// firstAcquisition returns when a client first acquires the lock, or 0 if a fault comes earlier.
-func firstAcquisition(l *loadedRun) trace.Time {
-	i := slices.IndexFunc(l.events, func(e *trace.Event) bool { return e.Kind == trace.Hold })
-	if i < 0 || slices.ContainsFunc(l.events, func(e *trace.Event) bool { return e.Kind == trace.Fault && e.T <= l.events[i].T }) {
-		return 0
-	}
-	return l.events[i].T
 }
 
 // named returns the page's challenge with a name, or else the current one.

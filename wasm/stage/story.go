@@ -19,8 +19,10 @@ const (
 type storyView interface {
 	// SetStory makes the picture's lanes a story, or ordinary lanes again if s is nil.
 	SetStory(s *timechart.Story, whole bool)
-	// DrawStoryAside draws the story at time t in its own place, if the layout has one or always is set.
-	DrawStoryAside(t trace.Time, always bool)
+	// DrawStoryToSave draws the story at time t in a hidden place, or clears that place.
+	DrawStoryToSave(t trace.Time, wanted bool)
+	// HasStrips reports whether the page compares a challenge's cards by their strips.
+	HasStrips(challenge string) bool
 	// Repair reports whether a challenge is a repair, and returns the name of its card with a link, if any.
 	Repair(challenge, link string) (card string, ok bool)
 }
@@ -39,6 +41,9 @@ type storyPanel struct {
 
 	before *loadedRun // the challenge's own run, which may have left the cache
 	shown  storyInputs
+
+	asked     *puzzle // the challenge that hasStrips is about
+	hasStrips bool
 }
 
 // storyInputs holds everything that a story depends on. It is zero if there is none.
@@ -58,7 +63,7 @@ func (s *storyPanel) draw() {
 		s.publish(v)
 		s.figure.Redraw()
 	}
-	v.DrawStoryAside(s.playback.now(), s.dialogs.current == Share)
+	v.DrawStoryToSave(s.playback.now(), s.dialogs.current == Share)
 }
 
 func (s *storyPanel) inputs() storyInputs {
@@ -84,6 +89,12 @@ func (l *loadedRun) answered() bool { return l.answer.Headline != "" && l.answer
 func (s *storyPanel) loadBefore(l *loadedRun) *loadedRun {
 	p := l.puzzle
 	if len(p.taps.Solution) > 0 || p.startsLike(l.run) {
+		return nil
+	}
+	if p != s.asked {
+		s.asked, s.hasStrips = p, s.view.(storyView).HasStrips(p.Name)
+	}
+	if s.hasStrips {
 		return nil
 	}
 	if s.before == nil || s.before.puzzle != p || !s.before.answered() {

@@ -7,10 +7,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp/kb"
 )
 
 const roundsPath, endingPath = "/en/lesson/break-the-shop/", "/en/rounds/break-the-shop"
+
+// shownSheet selects the story with a handle, once it has taken the place of the boxes.
+const shownSheet = "#stage[data-has-strips][data-lanes] .strips"
 
 // currentMove selects a button of the challenge that is being played.
 func currentMove(selector string) string { return ".moves:not([hidden]) " + selector }
@@ -54,13 +58,13 @@ func TestRounds(t *testing.T) {
 	press("try-again", "waiting")
 	b.waitInViewport(".hint-asked.shown > p")
 	tap("resource:stock", "solved")
-	b.waitForText(".host .scene-story", "A’s lock expires")
-	b.waitInViewport(".host .scene-story .overlap", ".host .scene-story .damaged")
+	b.waitForText(shownSheet+" .scene-story", "A’s lock expires")
+	b.waitInViewport(shownSheet+" .overlap", shownSheet+" .handle")
 	b.pickCard(1, "missed")
 	b.waitInViewport(currentMove(".repair-card.failed"), "[data-reply-to]:not([hidden])")
 	b.pickCard(2, "solved")
-	b.waitForText(".host [data-part=chart-rows-0]", "Before")
-	b.waitForText(".host [data-part=chart-rows-1]", "Watchdog")
+	b.waitForText(shownSheet+" .strip-other", "Before")
+	b.waitForText(shownSheet+" .strip-own", "Watchdog")
 
 	// The playground's address continues with the first unsolved challenge.
 	eval[bool](b, `setTimeout(() => location.assign("/en/play")), true`)
@@ -68,6 +72,8 @@ func TestRounds(t *testing.T) {
 	eval[bool](b, "releaseViewer(), true")
 	tap("node:n1", "solved")
 	b.pickCard(3, "solved")
+	b.waitForText(".host [data-part=chart-rows-0]", "Before") // this round has no control
+	b.waitForText(".host [data-part=chart-rows-1]", "Sentinel")
 	press("challenge", "waiting")
 	b.tapOn(currentMove("[data-do=moment][data-arg=on]"))
 	b.wait(`document.querySelector("#stage").dataset.moment === "1"`)
@@ -80,7 +86,12 @@ func TestRounds(t *testing.T) {
 	b.pickCard(2, "solved")
 	b.tapOn(currentMove("a.finish"))
 	b.waitAcrossReloads(`location.href.endsWith("` + endingPath + `") && document.readyState === "complete"`)
-	b.waitInViewport(".rounds-ending h2", ".story-thumbnails .scene", ".ending-moves")
+	b.waitInViewport(".rounds-ending h2", ".ending-table .zone-bad")
+	b.tapOn(`[data-cell="protect-the-stock/row-3"]`)
+	b.waitForText("dialog[open] .strip-own", "Redlock")
+	b.waitInViewport("dialog[open] .overlap", "dialog[open] .handle")
+	b.tapOn("dialog[open] .sheet-head button")
+	eval[bool](b, `document.querySelector("#send-rounds").scrollIntoView(), true`)
 	eval[bool](b, `delete Navigator.prototype.share, true`) // as over plain HTTP
 	b.tapOn("#send-rounds")
 	b.wait(`document.querySelector(".ending-address input").value === "` + f.address + `rounds" && document.querySelector(".ending-address p").textContent !== ""`)
@@ -119,16 +130,16 @@ func TestRoundsResumeAtTheFirstUnsolved(t *testing.T) {
 	}
 }
 
-// On a wide screen the story grows beside the boxes, and nothing gives the result away before it.
-func TestStoryGrowsBesideTheBoxes(t *testing.T) {
+// On a wide screen too, a result rests on its story, and nothing gives it away before.
+func TestAResultRestsOnItsStory(t *testing.T) {
 	t.Parallel()
 	f, b := serve(t), blankTab(t, screen{width: 1366, height: 768, reducedMotion: true})
 	b.navigate(f.address + roundsPath[1:] + "outlast-the-lock")
 	g := waitStage(b)
 	g.clickOn(offeredTap("resource:stock"))
 	b.waitPhase("playing")
-	b.wait(`document.querySelector(".story-aside > svg") && localStorage.getItem("lockstep.lesson.break-the-shop.challenge.outlast-the-lock")`)
-	if b.exists(".story-aside .overlap, .round-pips [data-solved]") {
+	b.wait(`document.querySelector(".strips svg") && localStorage.getItem("lockstep.lesson.break-the-shop.challenge.outlast-the-lock")`)
+	if b.exists(shownSheet + ", .round-pips [data-solved]") {
 		t.Error("the result is shown before playback reaches it")
 	}
 	covered := eval[bool](b, `new Promise(done => {
@@ -140,19 +151,58 @@ func TestStoryGrowsBesideTheBoxes(t *testing.T) {
 	if !covered {
 		t.Error("a second tap on Result would pick a card")
 	}
-	b.waitInViewport(".story-aside .overlap", ".host .scene-motion .damaged", ".round-pips [data-solved]")
+	b.waitInViewport(shownSheet+" .overlap", ".round-pips [data-solved]")
+	for _, s := range []screen{{width: 768, height: 1024, reducedMotion: true}, {width: 1366, height: 768, reducedMotion: true}} {
+		b.resize(s)
+		b.waitInViewport(shownSheet+" .overlap", shownSheet+" .handle")
+	}
+	g.clickOn(".show-lanes")
+	b.waitInViewport(".host .scene-motion .damaged")
 	if b.exists(".host [data-part=overlap]") {
 		t.Error("the boxes mark an overlap that has ended")
 	}
-	b.resize(screen{width: 768, height: 1024, reducedMotion: true})
-	b.waitInViewport(".host .scene-story .overlap")
-	b.resize(screen{width: 1366, height: 768, reducedMotion: true})
-	b.waitInViewport(".story-aside .overlap", ".host .scene-motion .damaged")
-	b.wait(`!document.querySelector(".host .scene-story")`)
 	g.clickOn("#stage .more")
 	g.openDialog("share", "share")
 	if svg := eval[string](b, strings.Replace(exportedSVG, "=stage", "=story", 1)); !strings.Contains(svg, ">two holders<") || strings.Contains(svg, "var(") {
 		t.Errorf("the file lacks the story or its colors: %s", svg)
+	}
+}
+
+func TestDraggingTheFault(t *testing.T) {
+	t.Parallel()
+	f, b := serve(t), blankTab(t, screen{width: 375, height: 553, touch: true, reducedMotion: true})
+	b.navigate(f.address + roundsPath[1:] + "keep-the-lock")
+	waitStage(b)
+	b.pickCard(1, "missed")
+	b.waitForText(shownSheet+" .strip-own", "Longer TTL")
+	hears := func(text string) {
+		t.Helper()
+		b.wait(fmt.Sprintf(`document.querySelector(".strips input").getAttribute("aria-valuetext") === %q`, text))
+	}
+	hears("8.5\u00a0s, Sold twice")
+	const state = `JSON.stringify([document.querySelector("#stage").dataset.shown, document.querySelector("#stage").dataset.phase, location.hash,
+		Object.entries(localStorage).sort(), performance.getEntriesByType("resource").filter(e => e.name.includes("/strips/")).length])`
+	b.waitPaint()
+	before := eval[string](b, state)
+
+	handle := eval[point](b, `(r => ({X: r.left + r.width / 2, Y: r.top + r.height / 2}))(document.querySelector(".handle").getBoundingClientRect())`)
+	b.dispatchTouch(input.DispatchTouchEventTypeTouchStart, handle)
+	for _, x := range []float64{handle.X - 40, handle.X - 100, 10} {
+		b.dispatchTouch(input.DispatchTouchEventTypeTouchMove, point{X: x, Y: handle.Y})
+	}
+	hears("0.25\u00a0s, Stock correct")
+	b.dispatchTouch(input.DispatchTouchEventTypeTouchEnd)
+	if b.exists(".strips .overlap") {
+		t.Error("a short delay has two holders")
+	}
+
+	eval[bool](b, `document.querySelector(".strips input").focus(), true`)
+	b.press(kb.End)
+	b.press(kb.ArrowLeft)
+	hears("9.25\u00a0s, Sold twice")
+	b.waitInViewport(shownSheet + " .overlap")
+	if after := eval[string](b, state); after != before {
+		t.Errorf("dragging changed the attempt, or made a request:\n%s\n%s", before, after)
 	}
 }
 

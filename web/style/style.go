@@ -13,6 +13,8 @@ var (
 	simple string
 	//go:embed 42-chart.css
 	chart string
+	//go:embed strip-picture.css
+	strips string
 	//go:embed 45-space.css
 	space string
 )
@@ -21,4 +23,4 @@ var (
 func Space() string { return tokens + scene + space }
 
 // Scene returns the CSS of a standalone picture of a scene.
-func Scene() string { return tokens + scene + simple + chart }
+func Scene() string { return tokens + scene + simple + chart + strips }

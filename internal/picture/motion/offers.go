@@ -1,6 +1,8 @@
 package motion
 
 import (
+	"math"
+
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/playground/tap"
 	"lockstep/sim/run"
@@ -12,6 +14,7 @@ const (
 	iconPrompt = "M-5-4-1 0-5 4M1 4.5H6"
 
 	offerHeight = 24
+	maxOverhang = 6 // of a sign beyond the side of its box; any more, and it seems to belong to the next
 )
 
 // offer draws the sign of a tap that a challenge offers: an icon, and its verb if the target is
@@ -36,8 +39,8 @@ func (f *Frame) offer(t Target) {
 	if n := f.st.Node(trace.NodeID(t.Thing.Name)); t.Thing.Kind == thing.Node && n != nil && n.Role == trace.RoleSentinel && !f.o.Wide {
 		own := f.boxes[t.Thing.Name]
 		at = point{own.x + 15, own.midY()} // in place of its icon, because its name fills the rest
-	} else {
-		at = f.spot(w, offerHeight, at)
+	} else if at = f.spot(w, offerHeight, at); verb != "" && t.Thing.Kind != thing.Msg && math.Abs(at.x-b.midX()) > (b.w-w)/2+maxOverhang {
+		at = f.spot(w, offerHeight, point{b.right() + 2 - w/2, b.y + b.h + 4}, point{b.x - 2 + w/2, b.y - 4})
 	}
 	f.take(centered(at, w, offerHeight))
 	f.inPassing(func() { // its coordinates are relative to the target

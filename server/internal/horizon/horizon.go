@@ -38,6 +38,9 @@ func Allow(ctx context.Context, minimum trace.Time) context.Context {
 
 // For returns the horizon of a run, or nil if ctx requires the complete run.
 func For(ctx context.Context, r *run.Run) Func {
+	if ctx.Value(writesKey{}) != nil {
+		return AfterWrites
+	}
 	minimum, allowed := ctx.Value(minimumKey{}).(trace.Time)
 	if !allowed || len(r.Actions) == 0 || len(r.Choices) > 0 {
 		return nil

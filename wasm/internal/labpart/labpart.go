@@ -10,6 +10,6 @@ const (
 	Answer                 // the answer to the last fault
 	Watchdog               // the shop's switch
 	Headline               // of a challenge's answer
-	StoryAside             // the story beside the picture
+	StoryAside             // the hidden story that Share saves
 	Setups                 // the first of the shop's three setup buttons
 )

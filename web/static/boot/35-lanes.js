@@ -31,7 +31,6 @@ for (const figure of document.querySelectorAll("figure.player")) {
 
   // A result rests on its story. The boxes hold their last frame for a moment first.
   const holdMillis = 1000;
-  const aside = figure.querySelector("[data-part=story]");
   let lastStory = "";
   let timer = 0;
   new MutationObserver(() => {
@@ -39,19 +38,7 @@ for (const figure of document.querySelectorAll("figure.player")) {
     if (story === lastStory) return;
     clearTimeout(timer);
     if (lastStory && lastStory !== "grows") show("");
-    if (story === "rests" && !aside?.clientWidth) timer = window.setTimeout(() => show("whole"), lastStory ? holdMillis : 0);
+    if (story === "rests") timer = window.setTimeout(() => show("whole"), lastStory ? holdMillis : 0);
     lastStory = story;
   }).observe(figure, { attributeFilter: ["data-story"] });
-
-  // A resized or rotated window can gain or lose the story's place beside the boxes.
-  let wasBeside = Boolean(aside?.clientWidth);
-  const followLayout = new ResizeObserver(() => {
-    const beside = Boolean(aside?.clientWidth);
-    if (beside !== wasBeside && lastStory === "rests") {
-      clearTimeout(timer);
-      timer = window.setTimeout(() => show(beside ? "" : "whole")); // the observer must not change the layout
-    }
-    wasBeside = beside;
-  });
-  if (aside) followLayout.observe(aside);
 }

@@ -96,6 +96,10 @@
   let focused = null;
   document.addEventListener("focusin", () => { focused = document.activeElement; });
 
+  // A ring on a card that the script has focused would look like advice to someone who taps.
+  addEventListener("keydown", () => stage.toggleAttribute("data-keyboard", true), true);
+  addEventListener("pointerdown", () => stage.removeAttribute("data-keyboard"), true);
+
   /** Moves the focus to the next move if its element has gone with the last phase. */
   const keepFocus = () => {
     if (!focused || (focused.getClientRects().length > 0 && !focused.matches("svg.scene"))) return; // a removed target leaves it there

@@ -61,7 +61,10 @@
   };
 
   /** @param {HTMLButtonElement} button */
-  const pictureOf = (button) => document.querySelector(`#stage [data-part=${button.dataset.export}]`)?.querySelector("svg");
+  const pictureOf = (button) => {
+    const dragged = /^(stage|story)$/.test(button.dataset.export ?? "") && document.querySelector("#stage[data-has-strips][data-lanes]:not(.detailed) .strips");
+    return (dragged || document.querySelector(`#stage [data-part=${button.dataset.export}]`))?.querySelector("svg");
+  };
 
   new MutationObserver(() => {
     snippet.value = embedHTML();

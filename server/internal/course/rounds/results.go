@@ -3,6 +3,7 @@ package rounds
 import (
 	"html"
 	"regexp"
+	"strings"
 
 	"lockstep/server/lesson"
 )
@@ -28,15 +29,40 @@ func (g *Game) Results() (results []Result) {
 				r.Challenge = x
 			}
 		}
-		for _, card := range r.Challenge.Cards {
-			if card.Link == r.Challenge.Link {
-				r.Card = card.Name
-			}
-		}
+		r.Card = SolvingCard(r.Challenge)
 		for _, m := range link.FindAllStringSubmatch(string(r.Challenge.After), -1) {
 			r.Link, r.LinkText = html.UnescapeString(m[1]), html.UnescapeString(m[2])
 		}
 		results = append(results, r)
 	}
 	return results
+}
+
+// SolvingCard returns the name of the card that is x's solution, or "".
+func SolvingCard(x *lesson.Challenge) string {
+	for _, card := range x.Cards {
+		if card.Link == x.Link {
+			return card.Name
+		}
+	}
+	return ""
+}
+
+// A Puzzle is a challenge of another lesson that the ending links to.
+type Puzzle struct {
+	Name  string // SLUG/ID
+	Title string // the link's text
+}
+
+// Puzzles returns the ending's puzzles, in order.
+func (g *Game) Puzzles(course *lesson.Course, lang string) (puzzles []Puzzle) {
+	for _, m := range link.FindAllStringSubmatch(string(g.Ending), -1) {
+		slug, id, _ := strings.Cut(m[1], "/")
+		if l, ok := course.Lesson(lang, slug); ok && !l.IsRounds {
+			if _, ok := l.Challenge(id); ok {
+				puzzles = append(puzzles, Puzzle{m[1], html.UnescapeString(m[2])})
+			}
+		}
+	}
+	return puzzles
 }

@@ -1,0 +1,12 @@
+# The strips of a challenge's control, and the ending of the rounds.
+challenge.strips.stops: "Stops"
+challenge.strips.value: "{value}, {outcome}"
+challenge.strips.zone: "{name}, {fault} from {from} to {to}: {outcome}."
+challenge.strips.up-to: "up to {value}"
+challenge.strips.table: "Each repair under each fault"
+challenge.strips.open: "Choose a cell, and drag its fault."
+challenge.strips.failed: "The table could not be loaded. Reload the page to try again."
+challenge.strips.save: "Save as SVG"
+challenge.strips.before: "Before the repair"
+challenge.puzzles.next: "Next puzzle"
+challenge.puzzles.all: "All puzzles"

@@ -1,0 +1,12 @@
+# The strips of a challenge's control, and the ending of the rounds.
+challenge.strips.stops: "Terhenti"
+challenge.strips.value: "{value}, {outcome}"
+challenge.strips.zone: "{name}, {fault} dari {from} hingga {to}: {outcome}."
+challenge.strips.up-to: "hingga {value}"
+challenge.strips.table: "Setiap pembaikan dengan setiap kegagalan"
+challenge.strips.open: "Pilih satu sel, dan seret kegagalannya."
+challenge.strips.failed: "Jadual gagal dimuatkan. Muat semula halaman untuk mencuba lagi."
+challenge.strips.save: "Simpan sebagai SVG"
+challenge.strips.before: "Sebelum dibaiki"
+challenge.puzzles.next: "Cabaran seterusnya"
+challenge.puzzles.all: "Semua cabaran"

@@ -1,0 +1,12 @@
+# The strips of a challenge's control, and the ending of the rounds.
+challenge.strips.stops: "中断"
+challenge.strips.value: "{value}，{outcome}"
+challenge.strips.zone: "{name}，{fault} {from}至 {to}：{outcome}。"
+challenge.strips.up-to: "{value}以内"
+challenge.strips.table: "每种修复在每种故障下的结果"
+challenge.strips.open: "点选一格，再拖动其中的故障。"
+challenge.strips.failed: "表格加载失败，请刷新页面重试。"
+challenge.strips.save: "保存为 SVG"
+challenge.strips.before: "查看修复前"
+challenge.puzzles.next: "下一题"
+challenge.puzzles.all: "全部题目"

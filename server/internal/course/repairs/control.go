@@ -1,0 +1,34 @@
+package repairs
+
+import (
+	"slices"
+
+	"lockstep/sim/goal"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// A Control lets the learner move the fault that a challenge repairs. It takes no part in grading.
+type Control struct {
+	Label    string
+	Params   []string         // that the slider sets
+	Values   []trace.Duration // one for each position, in rising order
+	Initial  int              // the position of the challenge's own fault
+	Outcomes []Outcome        // the last one matches every run
+	Edition  string           // equal for the controls that differ only in their words
+
+	// Vary returns r with the fault at a position.
+	Vary func(r run.Run, position int) *run.Run
+}
+
+// An Outcome names the runs that meet a goal.
+type Outcome struct {
+	When  *goal.Goal // nil for every run
+	Tone  string     // good, warning or bad
+	Label string
+}
+
+// Judge returns the index of a run's outcome.
+func (c *Control) Judge(events []trace.Event) int {
+	return slices.IndexFunc(c.Outcomes, func(o Outcome) bool { return o.When == nil || o.When.Met(events) })
+}

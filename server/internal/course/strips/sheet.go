@@ -1,0 +1,198 @@
+package strips
+
+import (
+	"context"
+	"math"
+	"slices"
+
+	"lockstep/internal/picture/timechart"
+	"lockstep/server/internal/course/repairs"
+	"lockstep/server/lesson"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+	"lockstep/web/phrase"
+)
+
+// A Layout is the size of a sheet, in pixels.
+type Layout struct {
+	Width, Height int
+	stripHeight   draw.Unit
+	roomy         bool // it has room for more than two strips
+}
+
+// Layouts holds the sizes that a page can request. strips.js chooses among them.
+var Layouts = map[string]Layout{
+	"short": {Width: 360, Height: 296, stripHeight: 19 * px},
+	"tall":  {Width: 360, Height: 372, stripHeight: 24 * px},
+	"wide":  {Width: 640, Height: 480, stripHeight: 24 * px, roomy: true},
+}
+
+// A Row is a design whose strip a picture shows.
+type Row struct {
+	Name string
+	Run  run.Run
+
+	strip *Strip
+}
+
+// A Sheet is the story of one design, above its strip and the strips that it is compared with.
+type Sheet struct {
+	words   phrase.Catalog
+	control *repairs.Control
+	layout  Layout
+	rows    []Row
+	own     int // the row whose story is drawn
+
+	// The axis, which Load sets.
+	end trace.Time
+	xs  []draw.Unit // of each position
+}
+
+// Start is the card of a sheet that shows a challenge's own run.
+const Start = -1
+
+// ForCard returns the sheet of one of x's cards, below the run that it repairs. Only the solution is
+// compared with the other cards, because their strips would give it away.
+func ForCard(say phrase.Catalog, x *lesson.Challenge, card int, layout Layout) *Sheet {
+	s := &Sheet{words: say, control: x.Control, layout: layout, rows: []Row{{Name: say.Say("chart.story.before"), Run: x.Run}}}
+	if card == Start {
+		return s
+	}
+	for i, other := range x.Cards {
+		if i != card && layout.roomy && x.Cards[card].Link == x.Link {
+			s.rows = append(s.rows, Row{Name: other.Name, Run: other.Run})
+		}
+	}
+	s.rows, s.own = append(s.rows, Row{Name: x.Cards[card].Name, Run: x.Cards[card].Run}), len(s.rows)
+	return s
+}
+
+// Load gets the sheet's strips. It must precede drawing.
+func (s *Sheet) Load(ctx context.Context, cache *Cache) (err error) {
+	for i := range s.rows {
+		if s.rows[i].strip, err = cache.Get(ctx, s.control, s.rows[i].Run); err != nil {
+			return err
+		}
+	}
+	s.fitAxis()
+	return nil
+}
+
+// Frames is a sheet at every position of its control.
+type Frames struct {
+	Label     string  `json:"label"`
+	Initial   int     `json:"initial"`
+	Positions []Frame `json:"positions"`
+}
+
+// A Frame is a sheet at one position.
+type Frame struct {
+	X    int    `json:"x"`    // of the fault, in thousandths of the picture's width
+	Said string `json:"said"` // the value and the outcome, for screen readers
+	SVG  string `json:"svg"`
+}
+
+// Frames draws every position. o.ID must be unique on the page.
+func (s *Sheet) Frames(o draw.Options) *Frames {
+	frames, own := &Frames{Label: s.control.Label, Initial: s.control.Initial}, s.rows[s.own].strip
+	for i := range own.positions {
+		_, label := own.positions[i].describe(s.words, s.control)
+		frames.Positions = append(frames.Positions, Frame{
+			X:    int(s.xs[i] * 1000 / s.storyArea().W),
+			Said: s.words.Say("challenge.strips.value", "value", seconds(s.words, s.control.Values[i]), "outcome", label),
+			SVG:  string(s.Picture(i, o).SVG()),
+		})
+	}
+	return frames
+}
+
+const (
+	handleHeight = 44 * px
+	stripGap     = 3 * px
+	nameGap      = overhang + 5*px
+	maxNameWidth = 120 * px
+)
+
+// storyArea returns the part of the picture above the strips.
+func (s *Sheet) storyArea() draw.Box {
+	below := handleHeight + 3*px + s.layout.stripHeight/4 + draw.Unit(len(s.rows))*(s.layout.stripHeight+stripGap)
+	return draw.At(0, 0, draw.Unit(s.layout.Width)*px, draw.Unit(s.layout.Height)*px-below)
+}
+
+// fitAxis chooses one axis for all positions, which leaves room for the names after the strips.
+func (s *Sheet) fitAxis() {
+	own, area, room := s.rows[s.own].strip, s.storyArea(), draw.Unit(0)
+	for _, row := range s.rows {
+		s.end, room = max(s.end, row.strip.end), max(room, min(width(row.Name, nameSize), maxNameWidth))
+	}
+	for ; ; s.end += s.end/32 + 1 {
+		axis := &timechart.Story{End: s.end}
+		s.xs = s.xs[:0]
+		for _, p := range own.positions {
+			s.xs = append(s.xs, area.W*draw.Unit(axis.Position(p.moments[own.moved], s.layout.Width))/1000)
+		}
+		if slices.Max(s.xs)+nameGap+room <= area.W-2*px {
+			return
+		}
+	}
+}
+
+func (s *Sheet) story(position int) *timechart.Story {
+	own := s.rows[s.own].strip
+	p := &own.positions[position]
+	tone, _ := p.describe(s.words, s.control)
+	return &timechart.Story{Words: s.words, End: s.end, Moved: p.moments[own.moved], Runs: []timechart.Run{{Events: p.events(), Answer: p.answer, Met: tone == toneGood}}}
+}
+
+// Picture draws the sheet at one position.
+func (s *Sheet) Picture(position int, o draw.Options) *draw.Picture {
+	const always = trace.Time(math.MaxInt64)
+	area, story, xs, x := s.storyArea(), s.story(position), s.xs, s.xs[position]
+	top, pitch := area.Bottom()+stripGap, s.layout.stripHeight+stripGap
+	handleTop := draw.Unit(s.layout.Height-3)*px - handleHeight
+	description, zones := story.Describe(always), make([][]zone, len(s.rows))
+	for i, row := range s.rows {
+		zones[i] = place(row.strip.zones(s.words, s.control), xs, top+draw.Unit(i)*pitch, s.layout.stripHeight)
+		description += " " + describeZones(s.words, s.control, row.Name, zones[i])
+	}
+
+	p := new(draw.Picture)
+	p.Reset(always, o)
+	p.Width, p.Height, p.Small, p.Class, p.Label = s.layout.Width, s.layout.Height, nameSize, "scene-simple scene-story", s.words.Say("chart.story.title")
+	p.BeginDescription()
+	p.Escape(description)
+	p.EndDescription()
+	story.Draw(p, area, always, true)
+	for i, row := range s.rows {
+		class, y := "strip strip-other", zones[i][0].box.Y
+		if i == s.own {
+			class = "strip strip-own"
+		}
+		p.Begin("strip", "", class, 0, 0)
+		drawGrounds(p, zones[i])
+		p.Line("strip-tie", x, y-stripGap, x, y+s.layout.stripHeight)
+		drawLabels(p, zones[i])
+		drawText(p, "strip-name", xs[len(xs)-1]+nameGap, zones[i][0].box.MidY(), shorten(row.Name, nameSize, maxNameWidth))
+		p.End()
+	}
+	p.Begin("handle", "", "strip", 0, 0)
+	p.Line("strip-tie", x, top+draw.Unit(len(s.rows))*pitch-stripGap, x, handleTop+handleHeight/2)
+	drawHandle(p, s.control.Label, x, handleTop, area.W)
+	p.End()
+	return p
+}
+
+// drawHandle draws the handle as near to x as the picture's width allows.
+func drawHandle(p *draw.Picture, label string, x, y, pictureWidth draw.Unit) {
+	const labelSize, arrowRoom = 14 * px, 26 * px
+	label = shorten(label, labelSize, pictureWidth/2)
+	w := width(label, labelSize) + 2*arrowRoom
+	b := draw.At(min(max(x-w/2, 3*px), pictureWidth-w-3*px), y, w, handleHeight)
+	p.S(`<g class="handle">`)
+	p.Rect("handle-body", b, b.H/2)
+	p.Path("handle-arrow", "M3-5V5L-4 0Z", b.X+15*px, b.MidY())
+	p.Path("handle-arrow", "M-3-5V5L4 0Z", b.Right()-15*px, b.MidY())
+	drawText(p, "handle-label", b.MidX(), b.MidY()+px/2, label)
+	p.S("</g>")
+}

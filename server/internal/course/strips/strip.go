@@ -1,0 +1,139 @@
+// Package strips shows where a repair stops working. A strip holds the outcome of a run at every
+// position of a challenge's control. A [Sheet] draws strips below the story of one position, and a
+// [Table] draws one for each repair and each control of the rounds.
+package strips
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"sort"
+
+	"lockstep/internal/faultanswer"
+	"lockstep/internal/picture/timechart"
+	"lockstep/server/internal/course/repairs"
+	"lockstep/server/internal/horizon"
+	"lockstep/sim/because"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+	"lockstep/web/wire"
+)
+
+// A Player simulates a run, at least as far as [horizon.AfterWrites] requires. The events are valid
+// only during the call of read.
+type Player func(r *run.Run, read func([]trace.Event)) error
+
+// A Strip is a run at every position of a control. It has no words, so all languages share it.
+type Strip struct {
+	positions []position
+	moved     int        // index of the moment that the slider moves
+	end       trace.Time // of the longest story
+}
+
+type position struct {
+	outcome int              // index in the control's outcomes
+	answer  wire.Explanation // without words; zero unless no client can acquire the lock again
+	moments []trace.Time     // the beginning and the end of each fault
+	encoded []byte           // the events of its story
+}
+
+// Tones, besides an author's "warning".
+const (
+	toneGood    = "good"
+	toneBad     = "bad"
+	toneStopped = "stopped"
+)
+
+// Compute plays r at every position of c.
+func Compute(c *repairs.Control, r run.Run, play Player) (*Strip, error) {
+	s := &Strip{positions: make([]position, len(c.Values))}
+	for i, value := range c.Values {
+		var readErr error
+		err := play(c.Vary(r, i), func(events []trace.Event) { readErr = s.read(&s.positions[i], c, events) })
+		if err = cmp.Or(err, readErr); err != nil {
+			return nil, fmt.Errorf("at %s=%v: %w", c.Params[0], value, err)
+		}
+	}
+	if !s.findMoved(c) {
+		return nil, fmt.Errorf("%s moves no fault; let the slider set a fault's time or duration, such as faults.0.at", c.Params[0])
+	}
+	return s, nil
+}
+
+// findMoved finds the beginning or end of a fault that follows the slider at every position.
+func (s *Strip) findMoved(c *repairs.Control) bool {
+	for k, first := range s.positions[0].moments {
+		follows := true
+		for i, p := range s.positions {
+			follows = follows && k < len(p.moments) && p.moments[k].Sub(first) == c.Values[i]-c.Values[0]
+		}
+		if follows {
+			s.moved, s.end = k, max(s.end, s.positions[len(s.positions)-1].moments[k])
+			return true
+		}
+	}
+	return false
+}
+
+// read judges one position, and keeps the events of its story.
+func (s *Strip) read(p *position, c *repairs.Control, events []trace.Event) error {
+	if !timechart.HasStory(&events[0]) {
+		return errors.New("no story can show the run")
+	}
+	last := &events[len(events)-1]
+	kept, recovered := horizon.Recovered(events)
+	if !horizon.Stopped(events) && (last.Verdict == trace.VerdictError || last.Verdict == trace.VerdictIncomplete) {
+		return fmt.Errorf("the run's verdict is %s", last.Verdict)
+	}
+	p.outcome = c.Judge(events)
+	end := timechart.FirstOrdersEnd(because.Pointers(events))
+	if !recovered {
+		if answer, _ := faultanswer.Of(nil, because.Pointers(events)); answer.Class == faultanswer.Stopped {
+			p.answer = wire.Explanation{Class: answer.Class, Seq: answer.Seq}
+			end = events[answer.Seq].T.Add(events[0].Clients[0].TTL) // long enough to show the waiting
+		}
+		kept = 4 * end // the axis also suits other strips
+	}
+	events = events[:sort.Search(len(events), func(i int) bool { return events[i].T > kept })]
+	var encoder trace.Encoder
+	for i := range events {
+		e := &events[i]
+		if p.encoded = encoder.Append(p.encoded, e); e.Kind == trace.Fault {
+			p.moments = append(p.moments, e.T, e.T.Add(e.Lasts))
+		}
+	}
+	s.end = max(s.end, end)
+	return nil
+}
+
+func (p *position) events() (events []*trace.Event) {
+	var decoder trace.Decoder
+	for rest := p.encoded; len(rest) > 0; {
+		e := new(trace.Event)
+		var err error
+		if rest, err = decoder.Next(rest, e); err != nil {
+			panic(err) // read has encoded them
+		}
+		events = append(events, e)
+	}
+	return events
+}
+
+// FirstBad returns the first position at which the outcome is bad or the clients stop, or -1.
+func (s *Strip) FirstBad(c *repairs.Control) int {
+	return slices.IndexFunc(s.positions, func(p position) bool {
+		tone, _ := p.describe(nil, c)
+		return tone == toneBad || tone == toneStopped
+	})
+}
+
+// describe returns the tone and the label of a position. A stop is never a good outcome.
+func (p *position) describe(say phrase.Catalog, c *repairs.Control) (tone, label string) {
+	o := c.Outcomes[p.outcome]
+	if p.answer.Class == faultanswer.Stopped && o.Tone != toneBad {
+		return toneStopped, say.Say("challenge.strips.stops")
+	}
+	return o.Tone, o.Label
+}

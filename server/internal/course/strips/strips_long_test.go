@@ -1,0 +1,178 @@
+//go:build long
+
+package strips
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"html"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"lockstep/internal/faultanswer"
+	"lockstep/internal/picture/timechart"
+	"lockstep/internal/testing/coursetest"
+	"lockstep/server/internal/course/repairs"
+	"lockstep/server/internal/course/rounds"
+	"lockstep/server/internal/horizon"
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+	"lockstep/web/phrase"
+	"lockstep/web/verdict"
+)
+
+// summary lists a strip's zones, each with its first value.
+func summary(s *Strip, c *repairs.Control) string {
+	var parts []string
+	for _, z := range s.zones(phrase.Catalog{"challenge.strips.stops": "Stops"}, c) {
+		parts = append(parts, fmt.Sprintf("%v %s", c.Values[z.first], z.label))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// eachSheet visits the sheets of a game's cards and of its table's cells.
+func eachSheet(t testing.TB, game *rounds.Game, cache *Cache, layout Layout, visit func(name string, s *Sheet)) {
+	say := coursetest.Phrases(t, game.Lesson.Lang)
+	table := NewTable(say, game)
+	for _, x := range table.columns {
+		var sheets []*Sheet
+		for card := range x.Cards {
+			sheets = append(sheets, ForCard(say, x, card, layout))
+		}
+		for row := range table.rows {
+			sheets = append(sheets, table.Sheet(x, row, layout))
+		}
+		for _, s := range append(sheets, ForCard(say, x, Start, layout)) {
+			if err := s.Load(t.Context(), cache); err != nil {
+				t.Fatal(err)
+			}
+			visit(x.Control.Label+": "+s.rows[s.own].Name, s)
+		}
+	}
+}
+
+func TestBuiltInStrips(t *testing.T) {
+	cache := &Cache{Play: player(t, horizon.AfterWrites)}
+
+	t.Run("zones", func(t *testing.T) {
+		const (
+			slow  = "250ms Stock correct, 4.5s Sold twice"
+			crash = "125ms Sold twice, 2.625s Stock correct"
+		)
+		want := map[string]string{
+			"Slow work: Before": slow, "Slow work: Longer TTL": "250ms Stock correct, 7.5s Sold twice", "Slow work: Retry less": "250ms Stock correct, 6s Sold twice",
+			"Crash: Two replicas": crash, "Crash: Fast failover": crash, "Crash: + Sentinel": crash, "Crash: + Watchdog": "125ms Stops",
+			"Pause: Before": slow, "Pause: Renew faster": slow, "Pause: Seven nodes": slow, "Pause: + Watchdog": slow, "Pause: + Sentinel": slow, "Pause: + Redlock": slow,
+			"Pause: Fencing": "250ms Stock correct, 4.5s Rejected", "Pause: + Fencing": "250ms Stock correct, 4.5s Rejected",
+		}
+		eachSheet(t, builtInGame(t, "en"), cache, Layouts["short"], func(name string, s *Sheet) {
+			got, listed := summary(s.rows[s.own].strip, s.control), want[name]
+			switch {
+			case name == "Crash: Before" && (got == crash || got == "125ms Stops"): // of round 3, and of the table
+			case listed == "" && got != s.control.Values[0].String()+" Stock correct", listed != "" && got != listed:
+				t.Errorf("%s: %s", name, got)
+			}
+		})
+	})
+
+	t.Run("complete runs", func(t *testing.T) {
+		play, checked := player(t, nil), make(map[*Strip]bool)
+		eachSheet(t, builtInGame(t, "en"), cache, Layouts["short"], func(name string, s *Sheet) {
+			row := s.rows[s.own]
+			if checked[row.strip] {
+				return
+			}
+			checked[row.strip] = true
+			for i, p := range row.strip.positions {
+				err := play(s.control.Vary(row.Run, i), func(events []trace.Event) {
+					stopped := faultanswer.OrVerdict(s.words, because.Pointers(events), verdict.Verdict{}).Class == faultanswer.Stopped
+					if s.control.Judge(events) != p.outcome || stopped != (p.answer.Class != "") {
+						t.Errorf("%s at %v: the complete run has another outcome", name, s.control.Values[i])
+					}
+				})
+				if err != nil {
+					t.Fatal(err)
+				}
+			}
+		})
+	})
+
+	t.Run("stories", func(t *testing.T) {
+		for _, lang := range phrase.Languages {
+			eachSheet(t, builtInGame(t, lang), cache, Layouts["short"], func(name string, s *Sheet) {
+				for i, frame := range s.Frames(draw.Options{Lang: lang}).Positions {
+					tone, _ := s.rows[s.own].strip.positions[i].describe(s.words, s.control)
+					name := fmt.Sprintf("%s at %v", name, s.control.Values[i])
+					if strings.Contains(frame.SVG, "ruined-tag") != (tone == toneBad) || strings.Contains(frame.SVG, s.words.Say("chart.story.sales-stop")) != (tone == toneStopped) {
+						t.Errorf("%s: the story does not agree with the tone %s", name, tone)
+					}
+					checkLabels(t, name, frame.SVG, s.layout)
+				}
+			})
+		}
+	})
+}
+
+var label = regexp.MustCompile(`<text class="([^"]*)" x="([-\d.]+)" y="([-\d.]+)"[^>]*>([^<]*)</text>`)
+
+// checkLabels checks that the labels of a small layout are whole, inside the picture and apart.
+func checkLabels(t *testing.T, name, svg string, layout Layout) {
+	t.Helper()
+	type box struct {
+		left, right, y float64
+		text           string
+	}
+	var boxes []box
+	for _, m := range label.FindAllStringSubmatch(svg, -1) {
+		class, text := m[1], html.UnescapeString(m[4])
+		size, bold := textSize, !strings.Contains(class, "muted") && !strings.Contains(class, "on-") || strings.Contains(class, "zone-label")
+		if strings.Contains(class, "finding-text") || strings.Contains(class, "strip-name") {
+			size = nameSize
+		}
+		w := float64(timechart.TextWidth(text, size, bold)) / float64(px)
+		x, _ := strconv.ParseFloat(m[2], 64)
+		y, _ := strconv.ParseFloat(m[3], 64)
+		if strings.Contains(class, "mid") || strings.HasSuffix(strings.Fields(class)[0], "-label") {
+			x -= w / 2
+		} else if strings.Contains(class, "badge") {
+			continue
+		}
+		b := box{x, x + w, y, text}
+		if b.left < -1 || b.right > float64(layout.Width)+1 || strings.HasSuffix(text, "…") {
+			t.Errorf("%s: %q does not fit", name, text)
+		}
+		for _, o := range boxes {
+			if max(o.y-b.y, b.y-o.y) < 10 && o.left+1 < b.right && b.left+1 < o.right {
+				t.Errorf("%s: %q covers %q", name, b.text, o.text)
+			}
+		}
+		boxes = append(boxes, b)
+	}
+	if len(boxes) < 8 {
+		t.Fatalf("%s: found only %d labels", name, len(boxes))
+	}
+}
+
+// BenchmarkStrips computes and draws every built-in strip, and reports the largest reply.
+func BenchmarkStrips(b *testing.B) {
+	game, play, largest := builtInGame(b, "en"), player(b, horizon.AfterWrites), 0
+	for b.Loop() {
+		eachSheet(b, game, &Cache{Play: play}, Layouts["wide"], func(_ string, s *Sheet) {
+			var reply bytes.Buffer
+			z := gzip.NewWriter(&reply)
+			encoder := json.NewEncoder(z)
+			encoder.SetEscapeHTML(false)
+			if err := errors.Join(encoder.Encode(s.Frames(draw.Options{})), z.Close()); err != nil {
+				b.Fatal(err)
+			}
+			largest = max(largest, reply.Len())
+		})
+	}
+	b.ReportMetric(float64(largest)/1000, "max-KB-gzipped")
+}

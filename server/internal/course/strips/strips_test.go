@@ -1,0 +1,135 @@
+package strips
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"lockstep/internal/testing/coursetest"
+	"lockstep/lessons"
+	"lockstep/server/internal/course/rounds"
+	"lockstep/server/internal/horizon"
+	"lockstep/server/lesson"
+	"lockstep/sim/lock"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/sim/world"
+	"lockstep/web/draw"
+	"lockstep/web/phrase"
+)
+
+func builtInGame(t testing.TB, lang string) *rounds.Game {
+	catalogs := make(map[string]phrase.Catalog)
+	for _, l := range phrase.Languages {
+		catalogs[l] = coursetest.Phrases(t, l)
+	}
+	course, err := lesson.Load(lessons.FS, lesson.Options{Phrases: catalogs, Source: lock.Source, BuiltIn: lessons.FS, Defer: new(lesson.Deferral)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return rounds.Front(course, lang)
+}
+
+// player plays runs up to a horizon, which may be nil.
+func player(t testing.TB, until horizon.Func) Player {
+	library, engine := coursetest.Library(t), world.NewEngine()
+	t.Cleanup(engine.Close)
+	return func(r *run.Run, read func([]trace.Event)) (err error) {
+		engine.StopEarly(until, func() {
+			var events []trace.Event
+			if events, err = library.Play(engine, r, 0); err == nil {
+				read(events)
+			}
+		})
+		return err
+	}
+}
+
+func TestAWrongCardDoesNotShowTheSolutionsStrip(t *testing.T) {
+	x, say := builtInGame(t, "en").Rounds[0].Challenges[1], coursetest.Phrases(t, "en")
+	cache := &Cache{Play: player(t, horizon.AfterWrites)}
+	for _, c := range []struct {
+		card         int
+		layout, want string
+	}{
+		{Start, "wide", "Before"},
+		{0, "wide", "Before, Longer TTL"},
+		{1, "short", "Before, Watchdog"},
+		{1, "wide", "Before, Longer TTL, Retry less, Watchdog"},
+	} {
+		sheet := ForCard(say, x, c.card, Layouts[c.layout])
+		if err := sheet.Load(t.Context(), cache); err != nil {
+			t.Fatal(err)
+		}
+		var names []string
+		svg := string(sheet.Picture(x.Control.Initial, draw.Options{}).SVG())
+		for _, name := range []string{"Before", "Longer TTL", "Retry less", "Watchdog"} {
+			if strings.Contains(svg, ">"+name+"</text>") {
+				names = append(names, name)
+			}
+		}
+		if got := strings.Join(names, ", "); got != c.want {
+			t.Errorf("card %d, %s: the strips are %s, want %s", c.card, c.layout, got, c.want)
+		}
+	}
+}
+
+func TestASliderMustMoveAFault(t *testing.T) {
+	x := builtInGame(t, "en").Rounds[0].Challenges[1]
+	c := *x.Control
+	c.Params, c.Values = []string{"lock.ttl"}, []trace.Duration{6 * trace.Second, 7 * trace.Second}
+	c.Vary = func(r run.Run, i int) *run.Run {
+		r.Params = append(r.Params[:len(r.Params):len(r.Params)], run.Param{Name: "lock.ttl", Value: c.Values[i].String()})
+		return &r
+	}
+	if _, err := Compute(&c, x.Run, player(t, horizon.AfterWrites)); err == nil || !strings.Contains(err.Error(), "lock.ttl moves no fault") {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestRequestsShareOneComputationAndItsFailure(t *testing.T) {
+	x := builtInGame(t, "en").Rounds[0].Challenges[1]
+	synctest.Test(t, func(t *testing.T) {
+		var plays atomic.Int32
+		release, errPlay := make(chan struct{}), errors.New("no world")
+		cache := &Cache{Play: func(*run.Run, func([]trace.Event)) error {
+			plays.Add(1)
+			<-release
+			return errPlay
+		}}
+		expect := func(ctx context.Context, want error) {
+			if _, err := cache.Get(ctx, x.Control, x.Run); !errors.Is(err, want) {
+				t.Errorf("got %v, want %v", err, want)
+			}
+		}
+		gone, cancel := context.WithCancel(t.Context())
+		cancel()
+		expect(gone, context.Canceled) // it has started the computation
+		var phones sync.WaitGroup
+		for range 300 {
+			phones.Go(func() { expect(t.Context(), errPlay) })
+		}
+		synctest.Wait()
+		close(release)
+		phones.Wait()
+		if expect(t.Context(), errPlay); plays.Load() != 1 {
+			t.Errorf("%d computations, want 1", plays.Load())
+		}
+		time.Sleep(retryDelay + time.Second)
+		if expect(t.Context(), errPlay); plays.Load() != 2 {
+			t.Errorf("%d computations after the delay, want 2", plays.Load())
+		}
+	})
+}
+
+func TestASavedTableNeedsNoVariables(t *testing.T) {
+	file := string(File(NewTable(coursetest.Phrases(t, "en"), builtInGame(t, "en")).Picture(Layouts["wide"], false, draw.Options{})))
+	if !strings.Contains(file, ".zone-bad { fill: #") || !strings.Contains(file, ">+ Redlock</text>") {
+		t.Errorf("the file lacks its colors or its rows: %s", file)
+	}
+}

@@ -1,0 +1,114 @@
+package strips
+
+import (
+	"strings"
+
+	"lockstep/internal/picture/timechart"
+	"lockstep/server/internal/course/repairs"
+	"lockstep/sim/trace"
+	"lockstep/sim/unseen"
+	"lockstep/web/draw"
+	"lockstep/web/phrase"
+)
+
+const (
+	px       = draw.Px
+	textSize = 12 * px // as in strip-picture.css
+	nameSize = 13 * px
+)
+
+// signs tell the tones apart without color.
+var signs = map[string]string{toneGood: "✓", toneBad: "✕", toneStopped: "■", "warning": "!"}
+
+// A zone is a stretch of positions with one outcome.
+type zone struct {
+	first, last int
+	tone, label string
+	box         draw.Box // set by place
+}
+
+func (s *Strip) zones(say phrase.Catalog, c *repairs.Control) (zones []zone) {
+	for i := range s.positions {
+		tone, label := s.positions[i].describe(say, c)
+		if n := len(zones); n > 0 && zones[n-1].tone == tone && zones[n-1].label == label {
+			zones[n-1].last = i
+		} else {
+			zones = append(zones, zone{first: i, last: i, tone: tone, label: label})
+		}
+	}
+	return zones
+}
+
+// place lays zones out in a row whose positions lie at xs. A boundary is halfway between two positions.
+func place(zones []zone, xs []draw.Unit, y, height draw.Unit) []zone {
+	for i := range zones {
+		z := &zones[i]
+		left, right := xs[z.first]-overhang, xs[z.last]+overhang
+		if i > 0 {
+			left = (xs[z.first-1]+xs[z.first])/2 + px/2
+		}
+		if i+1 < len(zones) {
+			right = (xs[z.last]+xs[z.last+1])/2 - px/2
+		}
+		z.box = draw.At(left, y, max(right-left, px), height)
+	}
+	return zones
+}
+
+// overhang is how far a strip reaches beyond its outer positions.
+const overhang = 3 * px
+
+func drawGrounds(p *draw.Picture, zones []zone) {
+	for _, z := range zones {
+		p.Rect("zone zone-"+z.tone, z.box, 4*px)
+	}
+}
+
+// drawLabels names each zone, or gives it only its sign if it is too short. It returns the zones that have no name.
+func drawLabels(p *draw.Picture, zones []zone) (unnamed []zone) {
+	for _, z := range zones {
+		text := signs[z.tone] + " " + z.label
+		if width(text, textSize) > z.box.W-6*px {
+			text, unnamed = signs[z.tone], append(unnamed, z)
+		}
+		if width(text, textSize) <= z.box.W {
+			drawText(p, "zone-label on-"+z.tone, z.box.MidX(), z.box.MidY(), text)
+		}
+	}
+	return unnamed
+}
+
+// describeZones returns the text alternative of a strip.
+func describeZones(say phrase.Catalog, c *repairs.Control, name string, zones []zone) string {
+	var sentences []string
+	for _, z := range zones {
+		sentences = append(sentences, say.Say("challenge.strips.zone",
+			"name", name, "fault", c.Label, "from", seconds(say, c.Values[z.first]), "to", seconds(say, c.Values[z.last]), "outcome", z.label))
+	}
+	return strings.Join(sentences, " ")
+}
+
+func seconds(say phrase.Catalog, d trace.Duration) string {
+	return say.Say("unit.s", "n", trace.Decimal(int64(d), 6))
+}
+
+func width(text string, size draw.Unit) draw.Unit { return timechart.TextWidth(text, size, true) }
+
+// shorten cuts an author's text to a width.
+func shorten(text string, size, room draw.Unit) string {
+	runes := []rune(unseen.Escape(text))
+	for text = string(runes); len(runes) > 1 && width(text, size) > room; text = string(runes) + "…" {
+		runes = runes[:len(runes)-1]
+	}
+	return text
+}
+
+// drawText writes one line, whose middle is at height y.
+func drawText(p *draw.Picture, class string, x, y draw.Unit, text string) {
+	p.S(`<text class="` + class + `"`)
+	p.Attr("x", x)
+	p.Attr("y", y+4*px+px/4)
+	p.S(">")
+	p.Escape(text)
+	p.S("</text>")
+}

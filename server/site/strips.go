@@ -1,0 +1,153 @@
+package site
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"net/http"
+	"strconv"
+	"strings"
+
+	"lockstep/server/internal/course/rounds"
+	"lockstep/server/internal/course/strips"
+	"lockstep/server/internal/horizon"
+	"lockstep/server/lesson"
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+	"lockstep/web/phrase"
+)
+
+// stripsAPI serves the pictures of a challenge's control, and the table that ends the rounds.
+type stripsAPI struct {
+	course  *lesson.Course
+	phrases map[string]phrase.Catalog
+	strips  *strips.Cache
+	replies *pageCache
+	errors  *errorPages
+}
+
+// lender is a [Runs] that can stop a run early, and keep it out of its cache.
+type lender interface {
+	Lend(ctx context.Context, link string, read func([]trace.Event)) error
+}
+
+// newStripCache returns a cache whose runs queue as the server's own, because all visitors share them.
+func newStripCache(library *scenario.Library, runs Runs) *strips.Cache {
+	ctx := horizon.AllowAfterWrites(context.Background())
+	return &strips.Cache{Play: func(r *run.Run, read func([]trace.Event)) error {
+		if pool, ok := runs.(lender); ok {
+			return pool.Lend(ctx, library.Link(r), read)
+		}
+		played, err := runs.Trace(ctx, library.Link(r))
+		if err == nil {
+			read(played.Events)
+		}
+		return err
+	}}
+}
+
+func (a *stripsAPI) register(mux *http.ServeMux) error {
+	for _, lang := range phrase.Languages {
+		mux.HandleFunc("GET /"+lang+"/strips/{slug}/{id}/{card}/{layout}", a.serveSheet)
+		mux.HandleFunc("GET /"+lang+"/strips/{slug}/{layout}", a.serveTable)
+		mux.HandleFunc("GET /"+lang+"/rounds/{slug}/table.svg", a.serveTable)
+	}
+	return nil
+}
+
+// table returns the table of the lesson that a request names, or nil.
+func (a *stripsAPI) table(r *http.Request) *strips.Table {
+	l, _ := a.course.Lesson(langOf(r), r.PathValue("slug"))
+	if game := rounds.Of(l); game != nil {
+		return strips.NewTable(a.phrases[langOf(r)], game)
+	}
+	return nil
+}
+
+// sheet returns the sheet that a request names, or nil. Its card is "start", the index of a card, or
+// "row-" and the index of a row of the table.
+func (a *stripsAPI) sheet(r *http.Request) *strips.Sheet {
+	say, card := a.phrases[langOf(r)], r.PathValue("card")
+	layout, known := strips.Layouts[r.PathValue("layout")]
+	l, ok := a.course.Lesson(langOf(r), r.PathValue("slug"))
+	if !ok || !known {
+		return nil
+	}
+	x, ok := l.Challenge(r.PathValue("id"))
+	if !ok || x.Control == nil {
+		return nil
+	}
+	number, isRow := strings.CutPrefix(card, "row-")
+	switch i, _ := strconv.Atoi(number); {
+	case card == "start":
+		return strips.ForCard(say, x, strips.Start, layout)
+	case strconv.Itoa(i) != number || i < 0: // one spelling, and so one cached reply
+	case isRow:
+		if table := a.table(r); table != nil {
+			return table.Sheet(x, i, layout)
+		}
+	case i < len(x.Cards):
+		return strips.ForCard(say, x, i, layout)
+	}
+	return nil
+}
+
+func (a *stripsAPI) serveSheet(w http.ResponseWriter, r *http.Request) {
+	sheet := a.sheet(r)
+	if sheet == nil {
+		a.errors.serve(w, r, http.StatusNotFound)
+		return
+	}
+	a.serve(w, r, "application/json", func() ([]byte, error) {
+		if err := sheet.Load(r.Context(), a.strips); err != nil {
+			return nil, err
+		}
+		var b bytes.Buffer
+		encoder := json.NewEncoder(&b)
+		encoder.SetEscapeHTML(false) // that would double the size of the markup
+		id := "strips-" + r.PathValue("id") + "-" + r.PathValue("card")
+		err := encoder.Encode(sheet.Frames(draw.Options{Lang: langOf(r), ID: id}))
+		return b.Bytes(), err
+	})
+}
+
+// serveTable serves the table for a page or, if the request names no layout, as a file.
+func (a *stripsAPI) serveTable(w http.ResponseWriter, r *http.Request) {
+	table, isFile := a.table(r), r.PathValue("layout") == ""
+	layout, known := strips.Layouts[cmp.Or(r.PathValue("layout"), "wide")]
+	if table == nil || !known {
+		a.errors.serve(w, r, http.StatusNotFound)
+		return
+	}
+	a.serve(w, r, "image/svg+xml", func() ([]byte, error) {
+		if err := table.Load(r.Context(), a.strips); err != nil {
+			return nil, err
+		}
+		picture := table.Picture(layout, !isFile, draw.Options{Lang: langOf(r), ID: "table"})
+		if !isFile {
+			return picture.SVG(), nil
+		}
+		return strips.File(picture), nil
+	})
+}
+
+func (a *stripsAPI) serve(w http.ResponseWriter, r *http.Request, contentType string, render func() ([]byte, error)) {
+	p, err := a.replies.get(r.Context(), r.URL.Path, func() (*page, error) {
+		body, err := render()
+		if err != nil {
+			return nil, err
+		}
+		p := newPage(body, langOf(r))
+		p.contentType = contentType
+		return p, nil
+	})
+	switch {
+	case err == nil:
+		p.serve(w, r)
+	case r.Context().Err() == nil:
+		a.errors.serveFailure(w, r, "site: cannot compute a challenge's strips", "path", r.URL.Path, "err", err)
+	}
+}

@@ -1,0 +1,265 @@
+// Lets the reader drag a challenge's fault, on the stage and in the cells of the ending's table. The
+// server draws every position (server/internal/course/strips), so a drag only swaps pictures.
+(() => {
+  "use strict";
+
+  /**
+   * See strips.Frames.
+   * @typedef {object} Frames
+   * @property {string} label
+   * @property {number} initial
+   * @property {{x: number, said: string, svg: string}[]} positions
+   */
+
+  /** How long a failed request is not repeated, in milliseconds. */
+  const retryDelay = 10_000;
+  /** @type {Map<string, Promise<string>>} */
+  const replies = new Map();
+
+  /**
+   * Fetches a reply once. The result is empty if that fails.
+   * @param {string} url
+   */
+  const load = (url) => {
+    const reply = replies.get(url) ?? fetch(url)
+      .then((response) => response.ok ? response.text() : Promise.reject(new Error(response.statusText)))
+      .catch(() => {
+        setTimeout(() => replies.delete(url), retryDelay);
+        return "";
+      });
+    replies.set(url, reply);
+    return reply;
+  };
+
+  /** @param {Element} element */
+  const widthInEms = (element) => element.clientWidth / parseFloat(getComputedStyle(element).fontSize);
+
+  /** A story above its strips, with a handle. */
+  class Sheet {
+    root = Object.assign(document.createElement("div"), { className: "strips" });
+    input = Object.assign(document.createElement("input"), { type: "range", min: "0", autocomplete: "off" });
+    picture = document.createElement("div");
+    /** @type {Frames["positions"]} empty until loaded */
+    positions = [];
+    /** The address of the sheet, without its layout. */
+    address = "";
+    /** The address of the reply that is shown or awaited. */
+    url = "";
+    keepsPosition = false;
+
+    /**
+     * @param {Element} parent
+     * @param {(state: "loading" | "shown" | "failed") => void} changed
+     */
+    constructor(parent, changed) {
+      this.changed = changed;
+      this.root.append(this.input, this.picture);
+      parent.append(this.root);
+      this.input.addEventListener("input", () => this.moveTo(this.input.valueAsNumber));
+      this.input.addEventListener("keydown", (event) => {
+        if (/^(Arrow|Home|End)/.test(event.key)) event.stopPropagation(); // the player has the same keys
+      });
+      this.followPointer();
+      new ResizeObserver(() => this.show(this.address, true)).observe(this.root);
+    }
+
+    /** Names the one of strips.Layouts that suits the available space. */
+    layout() {
+      const { clientWidth: width, clientHeight: height } = this.root;
+      const projected = document.body.matches(".room-screen");
+      if (width >= 600 && height >= 420 && !projected) return "wide";
+      return height >= width * 0.92 ? "tall" : "short";
+    }
+
+    /**
+     * @param {string} address empty for no sheet
+     * @param {boolean} [keepPosition]
+     */
+    async show(address, keepPosition = false) {
+      if (address === this.address && this.root.clientWidth === 0) return;
+      const url = address && address + this.layout();
+      if (url === this.url) return;
+      if (!keepPosition) {
+        this.positions = [];
+        this.root.removeAttribute("data-moved");
+        this.changed("loading");
+      }
+      this.address = address;
+      this.url = url;
+      if (!url) return;
+      const reply = await load(url);
+      if (url !== this.url) return;
+      if (!reply) {
+        this.positions = [];
+        this.changed("failed");
+        return;
+      }
+      /** @type {Frames} */
+      const frames = JSON.parse(reply);
+      const position = this.positions.length === frames.positions.length ? this.input.valueAsNumber : frames.initial;
+      this.positions = frames.positions;
+      this.input.max = String(frames.positions.length - 1);
+      this.input.setAttribute("aria-label", frames.label);
+      this.draw(position);
+      this.changed("shown");
+    }
+
+    /** @param {number} position */
+    draw(position) {
+      const { svg, said } = this.positions[position];
+      this.picture.innerHTML = svg;
+      this.input.value = String(position);
+      this.input.setAttribute("aria-valuetext", said);
+    }
+
+    /** @param {number} position */
+    moveTo(position) {
+      this.root.toggleAttribute("data-moved", true);
+      this.root.toggleAttribute("data-tried", true);
+      this.draw(position);
+    }
+
+    /** The whole picture is the track. A finger may be about to scroll, so it acts only once it moves sideways or lifts. */
+    followPointer() {
+      const { root } = this;
+      const slop = 4;
+      /** @type {{id: number, start: number, offset: number, xs: number[], dragging: boolean} | undefined} */
+      let drag;
+      /** @param {PointerEvent} event */
+      const follow = ({ clientX }) => {
+        if (drag?.xs.length !== this.positions.length) return;
+        const { xs, offset } = drag;
+        const distances = xs.map((x) => Math.abs(x + offset - clientX));
+        const position = distances.indexOf(Math.min(...distances));
+        if (position !== this.input.valueAsNumber) this.moveTo(position);
+      };
+      root.addEventListener("pointerdown", (event) => {
+        const svg = this.picture.querySelector("svg");
+        const toScreen = svg?.getScreenCTM();
+        const handle = svg?.querySelector(".handle")?.getBoundingClientRect();
+        if (!svg || !toScreen || !handle || !event.isPrimary || event.button !== 0 || this.positions.length === 0) return;
+        const xs = this.positions.map(({ x }) => toScreen.e + toScreen.a * svg.viewBox.baseVal.width * x / 1000);
+        const onHandle = event.clientY >= handle.top && event.clientX >= handle.left && event.clientX <= handle.right;
+        const offset = onHandle ? event.clientX - xs[this.input.valueAsNumber] : 0;
+        drag = { id: event.pointerId, start: event.clientX, offset, xs, dragging: event.pointerType === "mouse" };
+        root.setPointerCapture(event.pointerId);
+        if (drag.dragging) follow(event);
+      });
+      root.addEventListener("pointermove", (event) => {
+        if (drag?.id !== event.pointerId) return;
+        drag.dragging ||= Math.abs(event.clientX - drag.start) > slop;
+        if (drag.dragging) follow(event);
+      });
+      root.addEventListener("pointerup", (event) => {
+        if (drag?.id === event.pointerId) follow(event);
+      });
+      root.addEventListener("lostpointercapture", () => { drag = undefined; });
+    }
+  }
+
+  /**
+   * Covers a result's story with its sheet.
+   * @param {HTMLElement} stage
+   * @param {Element} hosts
+   */
+  const attachToStage = (stage, hosts) => {
+    const goals = [...stage.querySelectorAll(/** @type {"div"} */ (".goal"))];
+    const before = stage.querySelector(/** @type {"button"} */ (".show-before"));
+    /** @param {string | undefined} challenge */
+    const goalOf = (challenge) => goals.find((goal) => goal.dataset.for === challenge)?.dataset;
+
+    /** Returns the address of the shown run's sheet, or "". A break's solution is the start of its repair. */
+    const address = () => {
+      const { challenge, shown } = stage.dataset;
+      const goal = goalOf(challenge);
+      const repair = [goal?.solution, goal?.winningTaps].includes(shown) && goalOf(goal?.repair)?.strips;
+      if (repair) return `${repair}start/`;
+      if (!goal?.strips) return "";
+      const cards = [...stage.querySelectorAll(`.moves[data-for="${challenge}"] [data-card]`)];
+      const card = cards.findIndex((button) => button.getAttribute("data-card") === shown);
+      if (card >= 0) return `${goal.strips}${card}/`;
+      return shown === goal.run ? `${goal.strips}start/` : "";
+    };
+
+    let current = "";
+    let loaded = false;
+    const reveal = () => {
+      const shown = loaded && stage.dataset.story === "rests";
+      stage.toggleAttribute("data-has-strips", shown);
+      if (before) before.hidden = !shown || current.endsWith("/start/");
+    };
+    const sheet = new Sheet(hosts, (state) => {
+      loaded = state === "shown";
+      reveal();
+    });
+    const update = () => {
+      if (current !== address()) { // while the run plays, so that the sheet is ready for its result
+        current = address();
+        before?.setAttribute("aria-pressed", "false");
+        sheet.show(current);
+      }
+      reveal();
+      const table = stage.querySelector(".goals[data-table]")?.getAttribute("data-table");
+      if (table && goals.at(-1)?.dataset.for === stage.dataset.challenge) load(`${table}short`); // the server computes it meanwhile
+    };
+    new MutationObserver(update).observe(stage, { attributeFilter: ["data-shown", "data-challenge", "data-story"] });
+    update();
+    before?.addEventListener("click", () => {
+      const pressed = before.getAttribute("aria-pressed") !== "true";
+      before.setAttribute("aria-pressed", String(pressed));
+      sheet.show(pressed ? current.replace(/\d+\/$/, "start/") : current, true);
+    });
+  };
+
+  /**
+   * Fills in the ending's table, and opens the sheet of a cell.
+   * @param {HTMLElement} table
+   */
+  const attachToTable = (table) => {
+    const picture = table.querySelector("div");
+    const status = table.querySelector(/** @type {"span"} */ ("[role=status]"));
+    const dialog = table.querySelector("template")?.content.querySelector("dialog");
+    const story = dialog?.querySelector(".cell-story");
+    if (!picture || !status || !dialog || !story) return;
+    document.body.append(dialog);
+    const sheet = new Sheet(story, (state) => {
+      if (state !== "shown") sheet.picture.textContent = state === "failed" ? status.dataset.failed ?? "" : "";
+      sheet.input.hidden = state !== "shown";
+    });
+
+    let url = "";
+    new ResizeObserver(async () => {
+      const wanted = table.dataset.table + (widthInEms(table) > 40 ? "wide" : "short");
+      if (table.clientWidth === 0 || wanted === url) return;
+      url = wanted;
+      const svg = await load(wanted);
+      if (wanted !== url) return;
+      if (svg) picture.innerHTML = svg;
+      else status.textContent = status.dataset.failed ?? "";
+    }).observe(table);
+
+    /** @param {Event} event */
+    const open = (event) => {
+      const cell = event.target instanceof SVGElement && event.target.dataset.cell ? event.target : null;
+      if (!cell) return;
+      event.preventDefault();
+      event.stopPropagation(); // the stage has the same keys
+      dialog.querySelector("h2")?.replaceChildren(cell.dataset.title ?? "");
+      dialog.showModal();
+      sheet.show(`${table.dataset.table}${cell.dataset.cell}/`);
+    };
+    picture.addEventListener("click", open);
+    picture.addEventListener("keydown", (event) => {
+      if (event.key === "Enter" || event.key === " ") open(event);
+    });
+    dialog.addEventListener("click", ({ target }) => {
+      if (target === dialog) dialog.close(); // the backdrop
+    });
+  };
+
+  const stage = document.getElementById("stage");
+  const hosts = stage?.querySelector(".hosts");
+  if (stage && hosts) attachToStage(stage, hosts);
+  const table = document.querySelector(/** @type {"figure"} */ (".ending-table"));
+  if (table) attachToTable(table);
+})();
