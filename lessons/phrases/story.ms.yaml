@@ -71,7 +71,7 @@ chart.story.reject.short: "balasan ralat"
 chart.story.message: "permintaan {who}"
 chart.story.message.reply: "balasan kepada {who}"
 chart.story.message.extend: "pembaharuan {who}"
-chart.story.message.release: "pelepasan kunci {who}"
+chart.story.message.release: "permintaan lepas kunci {who}"
 chart.story.message.write: "penulisan {who}"
 chart.story.message.replicate: "salinan daripada {who}"
 

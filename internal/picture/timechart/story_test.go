@@ -102,7 +102,7 @@ func TestStoriesOfTheRoundsExplainTheirResults(t *testing.T) {
 		"stop-the-shop":                   "Redis crashes|down: no lock to acquire|✕ sales stop",
 		"keep-selling/Persistence":        "key on disk, still down|✕ sales stop",
 		"keep-selling/A replica":          "nobody promotes n2|✕ sales stop",
-		"keep-selling/Sentinel":           "n1 crashes|n2 takes over, has key|✓ sales continue",
+		"keep-selling/Sentinel":           "n1 crashes|n2 takes over, has key|lease unheld|✓ sales continue",
 		"lose-the-key":                    "crash|copy lost|n2 takes over, no key|two holders",
 		"survive-the-crash/Redlock":       "n1 crashes|4 of 5 nodes|waits",
 		"survive-the-crash/Two replicas":  "2 copies lost|no key|two holders",

@@ -271,12 +271,13 @@ func (p *storyPanel) omitNextOrders(answer trace.Time) {
 				wrote = w.at
 			}
 		}
+		next := func(b bar) bool { return b.who == who && b.from > wrote && b.style != unheldBar } // a key left behind still blocks the other client
 		involved := slices.ContainsFunc(p.overlaps, func(o overlap) bool { return o.from > wrote })
 		for _, b := range p.bars {
-			involved = involved || b.who == who && b.from > wrote && b.style != waitBar && (b.from <= answer || b.style == workBar && b.to != never)
+			involved = involved || next(b) && b.style != waitBar && (b.from <= answer || b.style == workBar && b.to != never)
 		}
 		if !involved {
-			p.bars = slices.DeleteFunc(p.bars, func(b bar) bool { return b.who == who && b.from > wrote })
+			p.bars = slices.DeleteFunc(p.bars, next)
 			p.marks = slices.DeleteFunc(p.marks, func(m mark) bool { return m.row == row && m.at > wrote && m.style != faultMark })
 		}
 	}
