@@ -60,6 +60,7 @@ type runView struct {
 	Cell           []string       // for a matrix cell or a pitfall: the reason, then the notes
 	Habit          *anchor        // for a pitfall: its section on the libraries page
 	Findings       []shownFinding // set if the run is the replay of a lock check
+	Explanation    runExplanation
 	Figure         template.HTML
 	StepGroups     []stepGroup
 	Truncated      string // notice that steps are omitted, if any are
@@ -118,6 +119,7 @@ func (rp *runPages) render(ctx context.Context, lang, link, remoteAddr string) (
 	}
 	if v.Run.Findings = findings; len(findings) > 0 {
 		v.Run.Changes = nil // the finding already describes these changes
+		v.Run.Explanation = runExplanation{Evidence: v.Run.Explanation.Evidence}
 		if played.Events[len(played.Events)-1].Verdict == trace.VerdictOK {
 			v.Run.Outcome = nil // an "ok" badge would contradict the finding
 		}
@@ -140,6 +142,7 @@ func (rp *runPages) view(v *view, shown *lesson.Scene, events []trace.Event) (*r
 	}
 	end := &events[len(events)-1]
 	x.Outcome = runBadge(v.phrases, events)
+	x.Explanation = explainRun(v.phrases, v.Lang, because.Pointers(events))
 	if c, ok := rp.matrix.Of(r, events); ok && currentEdition(rp.library, r) {
 		x.Cell = append([]string{cells.Reason(v.phrases, c)}, cellNotes(v.Lang, v.phrases, c)...)
 	} else if x.Habit != nil {
