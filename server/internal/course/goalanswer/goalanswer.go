@@ -41,7 +41,9 @@ func Of(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event,
 	if met || x.Breach(r) != nil {
 		return Refused(c, grade, a.Seq)
 	}
-	if !explainsMiss(x, general, decided) {
+	if reason := sliderReason(c, x, events); reason != "" {
+		a.Reason = reason
+	} else if !explainsMiss(x, general, decided) {
 		a.Reason = task(c, x, events)
 	} else if holder := liveVictim(x, events); holder != "" && general.Class == faultanswer.Damaged {
 		a.Reason = c.Say("challenge.handover.unaware", "name", holder)
@@ -55,12 +57,20 @@ func Of(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event,
 // HasReason reports whether the answer to r, which does not solve x, says why. Otherwise it only
 // repeats the goal.
 func HasReason(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event) bool {
-	if x.Goal.Met(events) || x.Breach(r) != nil {
+	if x.Goal.Met(events) || x.Breach(r) != nil || sliderReason(c, x, events) != "" {
 		return true
 	}
 	pointers := because.Pointers(events)
 	general := faultanswer.OrVerdict(c, pointers, verdict.Judge(c, pointers))
 	return explainsMiss(x, general, decidedAt(x.Goal, events, false))
+}
+
+// sliderReason returns the numbers that a learner needs to choose the next setting of x's sliders, or "".
+func sliderReason(c phrase.Catalog, x *lesson.Challenge, events []trace.Event) string {
+	if len(x.Sliders) == 0 {
+		return ""
+	}
+	return missedSetting(c, x.Goal, events)
 }
 
 // explainsMiss reports whether the general reason is about what went wrong in a repair, or about
