@@ -45,7 +45,9 @@ func Of(c phrase.Catalog, events []*trace.Event) (wire.Explanation, bool) {
 		return wire.Explanation{}, false
 	}
 	x := wire.Explanation{Class: f.kind.class(), Seq: f.at.Seq, Rests: f.kind == damaged || f.kind == guarded}
-	x.Headline, x.Reason = r.headline(f), verdict.Join(c, f.reason, r.note(f))
+	if x.Headline, x.Reason = r.lockout(f); x.Headline == "" {
+		x.Headline, x.Reason = r.headline(f), verdict.Join(c, f.reason, r.note(f))
+	}
 	x.Hint, x.HintWho = r.hint(f)
 	return x, true
 }
@@ -64,7 +66,7 @@ func OrVerdict(c phrase.Catalog, events []*trace.Event, v verdict.Verdict) wire.
 
 // affectsVerdict reports whether a verdict's headline, which sums up the whole run, must wait for e.
 func affectsVerdict(e *trace.Event) bool {
-	progress := e.Kind == trace.Write || e.Kind == trace.Hold || e.Kind == trace.Answer
+	progress := e.Kind == trace.Write || e.Kind == trace.Hold || e.Kind == trace.Answer || e.Kind == trace.Leave && e.Why != ""
 	return progress || isAction(e) || e.Rule != "" && e.Rule != trace.RuleOrphanKey || e.Phase == trace.PhaseGaveUp
 }
 

@@ -18,6 +18,7 @@ func TestAnswers(t *testing.T) {
 		stopped  = "stopped: Nobody can acquire the lock. "
 		oversold = "damaged: An item is sold twice. "
 		paused   = "A’s lock expired during its pause, "
+		rival    = "so B acquired the lock too."
 		both     = "so B acquired the lock too, and both wrote."
 	)
 	v := newVisit(t)
@@ -37,20 +38,22 @@ func TestAnswers(t *testing.T) {
 		{"single", "link:A>*@1.3s link:A>*@2.2s", trace.Heal, "harmless", safe + "A was back before its lock expired."},
 		{"single", "link:B>*@1.3s link:B>*@2.2s", trace.Heal, "harmless", safe + "B is back, and can ask for the lock again."},
 		{"sentinel; cluster.replicated.min_replicas_to_write=1", "node:n2@3s node:n2@33s", trace.Hold, "harmless", "protected: The lock works again. For 30 s, n1 had too few replicas to grant the lock."},
-		{"single", "link:A>*@1s", trace.Write, "reconnect A", lucky + "A finished before its lock expired. A cannot acquire the lock now."},
+		{"single", "link:A>*@1s", trace.Write, "reconnect A", "lucky: A is locked out, but the data is intact. A finished before its lock expired."},
 		{"sentinel", "node:n1@2.7s", trace.Promote, "harmless", lucky + "n2 took over with A’s key, which had been copied in time. No further failover is possible."},
-		{"single", "link:B>*@1s client:A@2s", trace.Write, "reconnect B", lucky + paused + "but B was cut off from Redis."},
+		{"single", "link:B>*@1s client:A@2s", trace.Write, "reconnect B", "lucky: B is locked out, but the data is intact. " + paused + "but B was cut off from Redis."},
 		{"single; lock.stop_at_validity=true", "client:A@1s", trace.Leave, "tap.hint", lucky + paused + "so B acquired the lock too, but A checked its lock and stopped."},
 		{"single; fencing", "client:A@1s", trace.Write, "fenced", safe + paused + "so B acquired the lock too, but fencing rejected A’s old token."},
 		{"single; fencing", "resource:stock@1.7s client:B@7s resource:stock@13.1s", trace.Write, "fenced", safe + "B’s lock expired during its pause, so A acquired the lock too, but fencing rejected B’s old token."},
 		{"fast-clocks", "client:A@50ms", trace.Leave, "", lucky + paused + "so B acquired the lock too, but A checked its lock and stopped."},
-		{"scenario redlock", "client:A@100ms", trace.Leave, "", lucky + paused + "but B had given up, and A checked its lock and stopped."},
+		{"scenario redlock", "client:A@100ms", trace.Leave, "", "lucky: B is locked out, but the data is intact. " + paused + "but B had given up, and A checked its lock and stopped."},
 
 		{"sentinel", "node:n1@1s", trace.Violation, "fence", oversold + "n2 took over before A’s key was copied, " + both},
 		{"sentinel", "node:n1@3s node:n1@7s node:n2@11s", trace.Violation, "fence", oversold + "n1 took over before A’s key was copied, " + both},
 		{"single", "resource:stock@1s", trace.Violation, "watchdog", oversold + "A’s work outlasted the TTL, " + both},
 		{"single", "node:n1@1s node:n1@2s", trace.Violation, "fence", oversold + "Redis restarted without A’s key, " + both},
-		{"single; watchdog", "link:A>*@1s client:A@3.5s", trace.Violation, "fence", oversold + "A’s lock expired because its renewals did not reach Redis, " + both},
+		{"single; watchdog", "link:A>*@1s client:A@3.5s", trace.Violation, "fence", oversold + "A could not reach Redis, A paused, and A’s watchdog could not renew the lock, " + rival},
+		{"single; watchdog", "link:A>*@1s resource:stock@1.5s", trace.Violation, "fence", oversold + "A could not reach Redis, A’s work was slow, and A’s watchdog could not renew the lock, " + rival},
+		{"sentinel; watchdog", "node:n1@3.2s resource:stock@3.4s", trace.Violation, "fence", oversold + "n1 crashed, A’s work was slow, and A’s renewal was lost in the failover, " + rival},
 		{"sentinel", "node:n1@1s node:s1@15s", trace.Fault, "fence", "protected: The earlier damage remains. s1 is a sentinel, which stores no locks, and n2 still grants the lock. No further failover is possible."},
 
 		{"sentinel", "node:s1@1s node:s2@2s node:n1@3s", trace.Decide, "restart", stopped + "n1 is down, and a failover needs 2 of the 3 sentinels, but 2 are down."},

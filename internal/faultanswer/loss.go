@@ -3,6 +3,7 @@ package faultanswer
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"lockstep/internal/analysis/availability"
 	"lockstep/internal/analysis/diagnosis"
@@ -11,16 +12,34 @@ import (
 	"lockstep/sim/trace"
 )
 
-// howLost returns the clause for link 2, or "". It words the cause that a verdict would give for
-// the event shown, which is an overlap or the end of the turn.
-func (r *run) howLost(t *turn, shown *trace.Event) string {
+// howLost returns the clauses for link 2, in order of time: how a turn lost its lock, and the other faults
+// that a verdict would name for the event shown, which is an overlap or the end of the turn. It returns
+// none if the trace shows no cause.
+func (r *run) howLost(t *turn, shown *trace.Event) []clause {
+	causes := because.Causes(r.events, &because.Why{Events: []*trace.Event{shown}})
+	causes = slices.DeleteFunc(causes, func(c because.Cause) bool { return c.Who == r.other(t.who) })
+	cause := causeOfLoss(t, causes)
+	loss := r.lossClause(t, shown, cause, causes)
+	if loss.key == "" && loss.text == "" {
+		return nil
+	}
+	loss.seq = t.loss.Seq
+	if strings.HasPrefix(loss.key, "paused") { // it stands for its cause, even if that is a clock
+		causes = slices.DeleteFunc(causes, func(c because.Cause) bool { return c.Kind == cause.Kind })
+	}
+	return withOtherFaults(loss, causes)
+}
+
+// lossClause words the cause of a turn's loss. It returns the zero clause if it cannot.
+func (r *run) lossClause(t *turn, shown *trace.Event, cause because.Cause, causes []because.Cause) clause {
 	s, free := r.states.At(t.loss), r.withoutKey(t, t.loss)
-	say := func(key string, nodes ...trace.NodeID) string {
-		return r.say("lost."+key, "who", t.who, "with", r.other(t.who), "nodes", r.names(nodes...))
+	say := func(key string, nodes ...trace.NodeID) clause { return clause{key: key, who: t.who, nodes: nodes} }
+	watchdog := func(did diagnosis.Renewal) bool {
+		return slices.ContainsFunc(causes, func(c because.Cause) bool { return c.Kind == string(did) })
 	}
 	switch outside := r.lostOutside(t); {
 	case outside != "":
-		return outside
+		return clause{text: outside}
 	case t.loss.What == trace.WhatRestart: // a verdict names the crash, which by itself loses nothing
 		return say("restarted", r.restarted(free, t)...)
 	case t.sent != nil && t.sent.Seq < t.loss.Seq:
@@ -28,14 +47,9 @@ func (r *run) howLost(t *turn, shown *trace.Event) string {
 	case t.loss.Kind == trace.Exec && t.loss.Who == trace.Operator: // after a failover, a verdict names the replica's copy
 		return say("command")
 	}
-	causes := slices.DeleteFunc(because.Causes(r.events, &because.Why{Events: []*trace.Event{shown}}), func(c because.Cause) bool { return c.Who != t.who })
-	watchdog := func(did diagnosis.Renewal) bool {
-		return slices.ContainsFunc(causes, func(c because.Cause) bool { return c.Kind == string(did) })
-	}
-	cause := causeOfLoss(t, causes)
 	switch cause.Kind {
 	case "":
-		return ""
+		return clause{}
 	case because.Paused:
 		if watchdog(diagnosis.WatchdogPaused) {
 			return say("paused.watchdog")
@@ -47,30 +61,26 @@ func (r *run) howLost(t *turn, shown *trace.Event) string {
 		}
 	case because.Stalled, because.WorkOverran, because.Unrenewed:
 		switch {
+		case watchdog(diagnosis.RenewalNotCopied):
+			return say("renewal-not-copied")
+		case watchdog(diagnosis.WatchdogStopped):
+			return say("watchdog-stopped")
 		case cause.Kind != because.Unrenewed && !watchdog(diagnosis.RenewalMissed):
 			return say("outlasted")
 		case len(r.nodes) > 1:
 			return say("unrenewed.majority")
 		}
-		if i := slices.IndexFunc(causes, func(c because.Cause) bool { return c.Kind == string(diagnosis.RenewalMissed) && c.Away != nil }); i >= 0 {
-			free = causes[i].Nodes // the primary that was out of reach, even if the key expired on its successor
-		}
-		return say("unrenewed", free...)
-	case because.DataLost, because.Flushed, because.Evicted, because.Resynced:
-		return say("dropped", cause.Nodes...)
+		return say("unrenewed", r.voters(r.states.At(t.hold))...) // the primary that was out of reach, even if the key expired on its successor
 	case because.NodeClock, because.NodeRate:
 		if p := s.Fault(trace.WhatPause, t.who); p != nil && p.Lasts >= because.Client(r.start, t.who).TTL {
 			return say("paused") // it would have expired by any clock
 		}
-		return say("clock", cause.Nodes...)
-	case because.ForeignDelete:
-		return say("deleted")
-	case because.ConsoleDelete:
-		return say("command")
 	}
-	switch {
+	switch key := keyLosses[cause.Kind]; {
+	case key != "":
+		return say(key, cause.Nodes...)
 	case cause.Event == nil || cause.Event != r.states.At(shown).Election:
-		return ""
+		return clause{}
 	case cause.Event.Seq < t.hold.Seq:
 		return say("split-brain", s.Former, s.Primary)
 	}
@@ -81,10 +91,13 @@ func (r *run) howLost(t *turn, shown *trace.Event) string {
 func causeOfLoss(t *turn, causes []because.Cause) because.Cause {
 	causes = slices.DeleteFunc(slices.Clone(causes), func(c because.Cause) bool {
 		behindAnother := slices.Contains(diagnosis.Renewals, diagnosis.Renewal(c.Kind)) || c.Kind == availability.TooFewNodes || c.Kind == availability.TooFewReplicas
-		return behindAnother || c.Kind == because.PrimaryChanged || c.Kind == because.LossIgnored
+		return behindAnother || circumstances[c.Kind] != "" || c.Kind == because.LossIgnored
 	})
 	if len(causes) == 0 {
 		return because.Cause{}
+	}
+	if i := slices.IndexFunc(causes, func(c because.Cause) bool { return c.Gone == t.loss }); i >= 0 {
+		return causes[i]
 	}
 	fitting := slices.IndexFunc(causes, func(c because.Cause) bool { return c.Gone != nil && c.Gone.Kind == t.loss.Kind })
 	return causes[max(fitting, 0)]
@@ -97,8 +110,9 @@ func (r *run) restarted(nodes []trace.NodeID, t *turn) []trace.NodeID {
 	})
 }
 
-// overlap returns the clause for links 2 and 3, which says how two turns came to overlap, or "".
-func (r *run) overlap(a, b *turn) string {
+// overlap returns the text for links 2 and 3, which says how two turns came to overlap, or "". It also
+// returns the number of clauses for link 2.
+func (r *run) overlap(a, b *turn) (text string, clauses int) {
 	if a.hold.Seq > b.hold.Seq {
 		a, b = b, a
 	}
@@ -107,14 +121,14 @@ func (r *run) overlap(a, b *turn) string {
 		loser, rival = b, a
 	}
 	if !loser.lostBy(b.hold) {
-		return ""
+		return "", 0
 	}
 	violation := r.first(b.hold, a.end, func(e *trace.Event) bool { return e.Rule == trace.RuleMutualExclusion })
 	lost := r.howLost(loser, cmp.Or(violation, loser.end))
-	if lost == "" {
-		return ""
+	if lost == nil {
+		return "", 0
 	}
-	return r.say("overlap", "lost", lost, "with", rival.who)
+	return r.say("overlap", "lost", r.join(lost), "with", rival.who), len(lost)
 }
 
 // damage explains a violation for which all five links held.
@@ -124,8 +138,11 @@ func (r *run) damage(harm *trace.Event) finding {
 			if !rival.wrote() || because.Refusal(rival.end) || rival.end.Seq > harm.Seq {
 				continue
 			}
-			if both := r.overlap(t, rival); both != "" {
+			switch both, clauses := r.overlap(t, rival); {
+			case clauses == 1:
 				return finding{damaged, r.say("both-wrote", "overlap", both), harm}
+			case clauses > 1: // the headline says that both wrote, and a phone has no room to repeat it
+				return finding{damaged, r.say("sentence", "text", both), harm}
 			}
 		}
 	}
@@ -147,7 +164,7 @@ func (r *run) afterLoss(t *turn) finding {
 		if quit := r.quit(t); quit != "" {
 			escape = r.say("and", "first", escape, "second", quit)
 		}
-		return but(noRival, r.howLost(t, t.end), escape, t.end)
+		return but(noRival, r.join(r.howLost(t, t.end)), escape, t.end)
 	}
 	rival := rivals[0]
 	for _, o := range append([]*turn{t}, rivals...) {
@@ -155,17 +172,19 @@ func (r *run) afterLoss(t *turn) finding {
 			if o != t {
 				rival = o
 			}
-			return but(guarded, r.overlap(t, rival), r.rejection(o), o.end)
+			both, _ := r.overlap(t, rival)
+			return but(guarded, both, r.rejection(o), o.end)
 		}
 	}
-	both, last := r.overlap(t, rival), latest(t.end, rival.end)
+	both, _ := r.overlap(t, rival)
+	last := latest(t.end, rival.end)
 	switch {
 	case !t.wrote():
 		return but(noConflict, both, r.quit(t), t.end)
 	case rival.open:
 		return finding{kind: noConflict, at: last}
 	case because.Refusal(rival.end):
-		return but(noRival, r.howLost(t, t.end), r.absence(t), t.end)
+		return but(noRival, r.join(r.howLost(t, t.end)), r.absence(t), t.end)
 	case !slices.ContainsFunc(rivals, (*turn).wrote):
 		return but(noConflict, both, r.quit(rival), last)
 	}

@@ -129,6 +129,9 @@ func (r *run) noFailover(s *availability.State) string {
 		if _, waits := r.states.ElectionWait(r.events, r.clients[0], r.end.T-1, r.end.T); waits > 0 {
 			return r.say("stopped.election-wait", "nodes", r.grantors(s))
 		}
+		if stale, _, _ := r.states.StaleReplicas(r.events, s); stale != nil {
+			return r.say("stopped.stale-replica", "nodes", r.grantors(s), "with", r.names(stale...))
+		}
 	}
 	down := strconv.Itoa(len(s.Sentinels) - running)
 	key := words.Form(r.phrases, "fault-answer.stopped."+cmp.Or(string(blocker), "not-promoted"), "."+down)
@@ -145,6 +148,33 @@ func (r *run) failsOtherwise(e *trace.Event) bool {
 		return reply != "" && !strings.HasPrefix(reply, "READONLY") // which only sends the client to the new primary
 	}
 	return e.Kind == trace.Decide && (e.Why == trace.WhyNotCopied || e.Why == trace.WhyNoNumber || e.Why == trace.WhyNodeFailed)
+}
+
+// lockout returns the headline and the reason for a harmless finding, if a client cannot acquire the lock
+// again. Otherwise they are "".
+func (r *run) lockout(f finding) (headline, reason string) {
+	if f.kind >= stopped || r.harms != nil || r.endsOutage(f) {
+		return "", ""
+	}
+	for _, who := range r.clients {
+		if r.obstacle(r.states.At(f.at), who) == availability.CutOff && r.obstacle(r.states.At(r.end), who) == availability.CutOff {
+			return r.say("locked-out", "who", who), f.reason
+		}
+	}
+	acquiresAgain := func(who string) bool {
+		return slices.ContainsFunc(r.turns, func(t *turn) bool { return t.who == who && t.hold.Seq > r.tap.Seq })
+	}
+	if r.end.Verdict != trace.VerdictStuck || r.end.Why != trace.EndNothingLeft || len(slices.DeleteFunc(slices.Clone(r.clients), acquiresAgain)) == 0 {
+		return "", ""
+	}
+	why := because.Of(r.events)
+	if !why.Forever && !why.Wait.GaveUp || why.Wait.To < r.tap.T {
+		return "", ""
+	}
+	if reason = f.reason; f.kind < noRival { // it only says why no lock was lost
+		reason = cmp.Or(verdict.Judge(r.phrases, r.events).FirstCause(), reason)
+	}
+	return r.say("locked-out", "who", why.Wait.Who), reason
 }
 
 // margin says what the faults that remain in a state have cost, or returns "".

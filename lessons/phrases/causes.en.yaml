@@ -8,6 +8,8 @@ verdict.cause.error-reply.noreplicas: "{nodes} rejected {who}’s {command} with
 verdict.cause.election-wait: "The election at {t} promoted no replica, so the sentinels had to wait twice failover_timeout for the next one."
 verdict.cause.election-wait.ended: "The election at {t} promoted no replica, so the sentinels waited twice failover_timeout and tried again at {gone}."
 verdict.cause.no-lookup: "Without a sentinel, {who} could not look up the primary."
+verdict.cause.stale-replica: "When the sentinels marked {with} down at {gone}, {nodes} had been disconnected from it for over ten times down_after, so they would not promote a replica that stale."
+verdict.cause.sentinels-down: "With {nodes} down, no sentinel was watching the primary."
 verdict.cause.data-key: "{who}’s {cmd} stored data under {key}, which blocks the lock until it expires. Give the lock a key of its own."
 verdict.cause.data-key.ever: "{who}’s {cmd} stored data under {key} without a TTL, so the lock always looks taken. Give the lock a key of its own."
 
@@ -19,8 +21,7 @@ verdict.cause.watchdog.not-started: "{who} had tried to renew an earlier lock, b
 verdict.cause.watchdog.stopped: "{who}’s watchdog stopped after its renewal at {t}."
 verdict.cause.watchdog.late: "{who}’s watchdog sent its renewal only after the TTL had passed."
 verdict.cause.watchdog.missed: "{who}’s renewals did not reach {nodes} in time."
-verdict.cause.watchdog.missed.crash: "With {nodes} down, {who} could not renew its lock."
-verdict.cause.watchdog.missed.partition: "A partition separated {who} from {nodes}, so it could not renew its lock."
+verdict.cause.watchdog.not-copied: "{who}’s renewal at {t} was never replicated to {nodes}."
 verdict.cause.watchdog.refused: "{who}’s renewal at {t} returned {reply} and left the TTL as it was."
 verdict.cause.watchdog.refused.program: "{who} tried to renew with the {cmd}, which returned {reply} and left the TTL as it was."
 verdict.cause.watchdog.shortened: "{who}’s renewal at {t} set the TTL to only {ttl}."

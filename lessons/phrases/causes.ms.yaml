@@ -8,6 +8,8 @@ verdict.cause.error-reply.noreplicas: "{nodes} menolak {command} daripada {who} 
 verdict.cause.election-wait: "Pemilihan pada {t} tidak menaikkan sebarang replika, jadi sentinel perlu menunggu dua kali ganda failover_timeout sebelum pemilihan seterusnya."
 verdict.cause.election-wait.ended: "Pemilihan pada {t} tidak menaikkan sebarang replika, jadi sentinel menunggu dua kali ganda failover_timeout dan mencuba lagi pada {gone}."
 verdict.cause.no-lookup: "Tanpa sentinel, {who} tidak dapat mencari alamat induk."
+verdict.cause.stale-replica: "Apabila sentinel menandakan {with} ranap pada {gone}, {nodes} sudah terputus daripadanya lebih sepuluh kali down_after, jadi sentinel enggan menaikkan replika selapuk itu."
+verdict.cause.sentinels-down: "Kerana {nodes} ranap, tiada sentinel yang memantau induk."
 verdict.cause.data-key: "{cmd} oleh {who} menyimpan data dalam {key}, yang menghalang kunci sehingga data itu luput. Gunakan key yang berasingan untuk kunci itu."
 verdict.cause.data-key.ever: "{cmd} oleh {who} menyimpan data dalam {key} tanpa TTL, jadi kunci itu sentiasa kelihatan sedang dipegang. Gunakan key yang berasingan untuk kunci itu."
 
@@ -19,8 +21,7 @@ verdict.cause.watchdog.not-started: "{who} pernah cuba memperbaharui kunci yang 
 verdict.cause.watchdog.stopped: "Pengawas {who} berhenti selepas pembaharuan pada {t}."
 verdict.cause.watchdog.late: "Pengawas {who} hanya menghantar pembaharuan selepas TTL tamat."
 verdict.cause.watchdog.missed: "Pembaharuan {who} tidak sempat sampai ke {nodes}."
-verdict.cause.watchdog.missed.crash: "{nodes} ranap, jadi {who} tidak dapat memperbaharui kuncinya."
-verdict.cause.watchdog.missed.partition: "Pemisahan rangkaian memutuskan {who} daripada {nodes}, jadi {who} tidak dapat memperbaharui kuncinya."
+verdict.cause.watchdog.not-copied: "Pembaharuan {who} pada {t} tidak direplikasi ke {nodes}."
 verdict.cause.watchdog.refused: "Pembaharuan {who} pada {t} memulangkan {reply} dan tidak mengubah TTL."
 verdict.cause.watchdog.refused.program: "{who} cuba memperbaharui kunci dengan {cmd}, yang memulangkan {reply} dan tidak mengubah TTL."
 verdict.cause.watchdog.shortened: "Pembaharuan {who} pada {t} menetapkan TTL kepada {ttl} sahaja."

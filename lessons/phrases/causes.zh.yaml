@@ -8,6 +8,8 @@ verdict.cause.error-reply.noreplicas: "由于不满足 min_replicas_to_write，{
 verdict.cause.election-wait: "{t} 的选举没能提升任何从节点，哨兵必须等待两倍的 failover_timeout 才能再次选举。"
 verdict.cause.election-wait.ended: "{t} 的选举没能提升任何从节点，哨兵等待了两倍的 failover_timeout，到 {gone} 才重试。"
 verdict.cause.no-lookup: "{who} 联系不上任何哨兵，无法查询主节点地址。"
+verdict.cause.stale-replica: "哨兵在 {gone} 判定 {with} 下线时，{nodes} 与它断开的时间已超过 down_after 的十倍，数据太旧，哨兵不会提升它。"
+verdict.cause.sentinels-down: "{nodes} 宕机，没有哨兵在监视主节点。"
 verdict.cause.data-key: "{who} 的 {cmd} 把数据存进了 {key}，数据过期之前无法加锁。请给锁使用单独的键。"
 verdict.cause.data-key.ever: "{who} 的 {cmd} 把数据存进了 {key} 且没有设置 TTL，所以锁看起来一直被占用。请给锁使用单独的键。"
 
@@ -19,8 +21,7 @@ verdict.cause.watchdog.not-started: "{who} 曾尝试为之前的锁续期，这�
 verdict.cause.watchdog.stopped: "{who} 的看门狗在 {t} 续期之后就停止了。"
 verdict.cause.watchdog.late: "{who} 的看门狗在 TTL 到期之后才发送续期请求。"
 verdict.cause.watchdog.missed: "{who} 的续期请求没能及时到达 {nodes}。"
-verdict.cause.watchdog.missed.crash: "{nodes} 宕机，{who} 无法续期。"
-verdict.cause.watchdog.missed.partition: "网络分区导致 {who} 无法访问 {nodes}，也就无法续期。"
+verdict.cause.watchdog.not-copied: "{who} 在 {t} 的续期没有复制到 {nodes}。"
 verdict.cause.watchdog.refused: "{who} 在 {t} 的续期返回 {reply}，TTL 没有变化。"
 verdict.cause.watchdog.refused.program: "{who} 用 {cmd} 续期，但它返回 {reply}，TTL 没有变化。"
 verdict.cause.watchdog.shortened: "{who} 在 {t} 续期时，只把 TTL 设为 {ttl}。"

@@ -11,11 +11,13 @@ import (
 
 // States that keep a client from acquiring or renewing its lock.
 const (
-	noQuorum     = availability.TooFewNodes    // the client reached only some nodes (Nodes)
-	fewReplicas  = availability.TooFewReplicas // a primary (With) lacked replicas (Nodes) since a fault, restart or promotion (Event)
-	electionWait = availability.FailedElection // after an election (Event), the sentinels waited until the next (Gone), if there was one
-	noLookup     = "no-lookup"                 // the client reached no sentinel
-	dataKey      = diagnosis.DataKey           // a command (Event) stored data under the lock's key
+	noQuorum      = availability.TooFewNodes    // the client reached only some nodes (Nodes)
+	fewReplicas   = availability.TooFewReplicas // a primary (With) lacked replicas (Nodes) since a fault, restart or promotion (Event)
+	electionWait  = availability.FailedElection // after an election (Event), the sentinels waited until the next (Gone), if there was one
+	staleReplica  = availability.StaleReplica   // the replicas (Nodes) had been disconnected from the primary (With) for too long
+	sentinelsDown = "sentinels-down"            // sentinels (Nodes) were down when the primary crashed
+	noLookup      = "no-lookup"                 // the client reached no sentinel
+	dataKey       = diagnosis.DataKey           // a command (Event) stored data under the lock's key
 )
 
 // redisNodes returns the nodes of a client's lock, or nil if Redis does not store it.
@@ -84,11 +86,32 @@ func (s *search) explainBlockedWait(wait *Wait) {
 		}
 		return
 	}
+	state = s.onset(wait.Who, state)
+	if o := state.Obstacle(wait.Who, s.redisNodes(wait.Who)); o != availability.NodeDown && 10*total >= 9*wait.Duration() {
+		// No key, and no other fault, could have changed those attempts.
+		s.found = outagesOf(state, wait.Who, state.Voters(s.redisNodes(wait.Who)))
+	}
 	if outages := s.outagesIn(state, wait.Who); 2*total >= wait.Duration() && len(outages) > 0 && outages[len(outages)-1].Kind == noQuorum {
 		s.found = append(outages, slices.DeleteFunc(s.found, func(c Cause) bool { return c.Kind == NodeDown || c.Kind == Partitioned && c.Who == wait.Who })...)
 	}
 	if w, lasts := s.timeline().ElectionWait(s.all, wait.Who, wait.From, wait.To); lasts > 0 && 4*lasts >= wait.Duration() {
 		s.addElectionWait(wait.Who, w)
+	}
+	s.findStaleReplicas(s.servers(), wait.Who)
+}
+
+// findStaleReplicas looks for replicas that were too stale to be promoted, and for the faults behind that.
+func (s *search) findStaleReplicas(state *availability.State, who string) {
+	replicas, sdown, faults := s.timeline().StaleReplicas(s.all, state)
+	for _, f := range faults {
+		if isCrash(f) {
+			s.add(Cause{Kind: sentinelsDown, Who: who, Nodes: []trace.NodeID{trace.NodeID(f.Who)}, Event: f})
+		} else {
+			s.add(Cause{Kind: Partitioned, Who: string(state.Primary), Nodes: slices.Clone(replicas), Event: f})
+		}
+	}
+	if replicas != nil {
+		s.add(Cause{Kind: staleReplica, Who: who, With: string(state.Primary), Nodes: replicas, Gone: sdown})
 	}
 }
 

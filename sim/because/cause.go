@@ -94,7 +94,7 @@ const (
 	minorityAsked = "minority-asked" // the client asked too few of its nodes to reach a quorum
 )
 
-// maxCauses limits an explanation to what can be read at a glance.
+// maxCauses limits an explanation to what can be read at a glance. Causes that name a fault are exempt.
 const maxCauses = 2
 
 // Causes returns the causes of the outcome that w describes, the most direct first. It returns
@@ -103,6 +103,7 @@ func Causes(events []*trace.Event, w *Why) []Cause {
 	s := newSearch(events)
 	switch {
 	case s.start.HasTraffic(): // see Diagnose
+		return nil
 	case len(w.Events) > 0 && w.Events[0].Rule == trace.RuleReaderWrites: // no lock was lost
 	case len(w.Events) > 0 && w.Events[0].Rule == trace.RuleOverCapacity:
 		s.past = s.past[:slices.Index(s.past, w.Events[0])]
@@ -121,23 +122,46 @@ func Causes(events []*trace.Event, w *Why) []Cause {
 	case w.Wait.Who != "":
 		s.explainWait(w)
 	}
-	for i := range s.found {
-		s.found[i].Nodes = s.sortNodes(s.found[i].Nodes)
-	}
-	// What lies behind the reported causes does not count against the limit.
-	s.found = s.found[:min(len(s.found), s.limit)]
+	s.applyLimit()
 	if len(w.Events) == 0 && w.Wait.Who != "" && w.Inside == "" {
 		s.explainBlockedWait(&w.Wait)
 	}
 	s.explainMissingReplicas()
+	s.explainClusterDown()
+	s.addDecidingFaults(w)
 	s.explainWatchdog()
+	for i := range s.found {
+		if c := &s.found[i]; len(c.Nodes) > 1 {
+			c.Nodes = s.sortNodes(c.Nodes)
+		}
+	}
 	return s.found
 }
 
-// sortNodes returns the nodes in the order of the Start event.
+// applyLimit keeps the first few causes, and the later ones that name a further fault.
+func (s *search) applyLimit() {
+	n := min(len(s.found), maxCauses)
+	if n < len(s.found) && slices.ContainsFunc(s.found[:n], func(c Cause) bool { return c.Kind == recreatedAfterRelease }) {
+		n++ // it only says where the next cause's key came from
+	}
+	later := slices.Clone(s.found[n:])
+	s.found = s.found[:n]
+	for _, c := range later {
+		if c.isFault() {
+			s.addFault(c)
+		}
+	}
+}
+
+// sortNodes returns the nodes in the order of the Start event, followed by any resources among them.
 func (s *search) sortNodes(nodes []trace.NodeID) (list []trace.NodeID) {
 	for i := range s.start.Nodes {
 		if id := s.start.Nodes[i].ID; slices.Contains(nodes, id) {
+			list = append(list, id)
+		}
+	}
+	for _, r := range s.start.Resources {
+		if id := trace.NodeID(r.ID); slices.Contains(nodes, id) {
 			list = append(list, id)
 		}
 	}
@@ -151,7 +175,6 @@ type search struct {
 	all   []*trace.Event
 	past  []*trace.Event // the events before the one to explain
 	found []Cause
-	limit int // the number of causes to return
 
 	facts     *history.History // see [search.history]
 	factsSize int              // the number of events in facts
@@ -173,7 +196,7 @@ func (s *search) effectsOn(key string) []*history.Effect {
 }
 
 func newSearch(events []*trace.Event) *search {
-	return &search{start: events[0], all: events, past: events, limit: maxCauses}
+	return &search{start: events[0], all: events, past: events}
 }
 
 // searchBefore returns a search of the events before e.
@@ -199,7 +222,7 @@ func (s *search) add(c Cause) {
 }
 
 // mergedKinds are the kinds of cause that are merged across nodes even if their times differ.
-var mergedKinds = []string{DataLost, Flushed, Evicted, ConsoleDelete, ForeignDelete, Overwritten, OwnDelete, Orphaned, OrphanedByCrash, NodeDown, Partitioned, MessageLost, TimedOut, ConsoleSet, recreatedAfterLoss}
+var mergedKinds = []string{DataLost, Flushed, Evicted, ConsoleDelete, ForeignDelete, Overwritten, OwnDelete, Orphaned, OrphanedByCrash, NodeDown, Partitioned, MessageLost, TimedOut, ConsoleSet, recreatedAfterLoss, sentinelsDown}
 
 // sameExceptNodes reports whether two causes differ only in their nodes.
 func (c *Cause) sameExceptNodes(o *Cause) bool {

@@ -66,11 +66,11 @@ func summarize(causes []because.Cause) string {
 func TestCauses(t *testing.T) {
 	f := newFixture(t)
 	for _, row := range []struct{ scenario, want string }{
-		{"clock-jump", "node-clock A n3"},
-		{"restart-empty", "crash A n3"},
+		{"clock-jump", "node-clock A n3, cut A n4 n5"},
+		{"restart-empty", "crash A n3, cut A n4 n5"},
 		{"failover", "promote A n2"},
 		{"habit-one-copy", "promote A n3"},
-		{"S11.F+", "moved A n2, watchdog.missed A n2, outlast A n2"},
+		{"S11.F+", "moved A n2, watchdog.not-copied A n2, outlast A n2"},
 		{"paused-writer", "pause A c1"},
 		{"S6.C", "stall A n1"},
 		{"foreign-release", "outlast A n1, watchdog.none A n1"},
@@ -79,9 +79,9 @@ func TestCauses(t *testing.T) {
 		{"habit-counted-twice", "twice A n1"},
 		{"habit-quorum-of-one", "quorum A n1 n2 n3"},
 		{"habit-late-look", "crash A n1 n2, heedless A"},
-		{"habit-zero-validity", "spent A n1 n2"},
-		{"S8.G-", "uncounted A n1 n2 n3 n4 n5"},
-		{"S23.E", "watchdog.missed A n1, renewal A n1"},
+		{"habit-zero-validity", "spent A n1 n2, message A n1 n2, message A n3"},
+		{"S8.G-", "uncounted A n1 n2 n3 n4 n5, frozen A n1 n2 n3 n4 n5"},
+		{"S23.E", "renewal A n1, cut A n1"},
 		{"S24.D", "flush A n1"},
 		{"S3.I", "no-lock A"},
 		{"watchdog", "still A"},
@@ -226,8 +226,8 @@ func TestCausesAtSeveralNodes(t *testing.T) {
 		actions        []run.Action
 		want           string
 	}{
-		{"equal jumps", "clock-jump", []run.Action{jump("n1", 1_000_000, 10*trace.Second)}, "node-clock A n1 n3"},
-		{"different jumps", "clock-jump", []run.Action{jump("n1", 1_000_000, 20*trace.Second)}, "node-clock A n3, node-clock A n1"},
+		{"equal jumps", "clock-jump", []run.Action{jump("n1", 1_000_000, 10*trace.Second)}, "node-clock A n1 n3, cut A n4 n5"},
+		{"different jumps", "clock-jump", []run.Action{jump("n1", 1_000_000, 20*trace.Second)}, "node-clock A n3, node-clock A n1, cut A n4 n5"},
 		{"three flushes in turn", "redlock", []run.Action{flush("n1", 28_364), flush("n2", 28_365), flush("n3", 28_366)}, "flush A n1 n2 n3"},
 		{"the third removal costs the quorum", "redlock", []run.Action{flush("n1", 28_364), flush("n2", 28_365), evict("n3", 28_366)}, "evict A n3, flush A n1 n2"},
 		{"a fourth removal ranks last", "redlock", []run.Action{flush("n1", 28_364), flush("n2", 28_365), evict("n3", 28_366), flush("n4", 28_367)}, "evict A n3, flush A n1 n2 n4"},

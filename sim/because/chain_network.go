@@ -53,32 +53,10 @@ func (c *chain) citeMessageFaults(e *trace.Event, msg string) {
 			continue
 		}
 		c.cite(c.lastMessageEvent(e, sent.Msg, trace.Fault))
-		if slow := c.linkFault(sent, sent.From, sent.To); slow != nil && slow.What == trace.WhatSlow {
-			c.cite(slow)
-		}
-		drop := c.lastMessageEvent(e, sent.Msg, trace.Drop)
-		if e.Kind == trace.Drop && e.Msg == sent.Msg {
-			drop = e
-		}
-		switch {
-		case drop == nil || drop.Why == trace.WhyDropped:
-		case drop.Why == trace.WhyCut || drop.Why == trace.WhyLost:
-			c.cite(c.linkFault(drop, sent.From, sent.To))
-		default:
-			c.cite(c.before(drop, func(p *trace.Event) bool {
-				return isCrash(p) && (p.Who == sent.To || p.Who == sent.From)
-			}))
+		for _, d := range newSearch(c.events).disruptions(c.events[sent.Seq:e.Seq+1], func(other *trace.Event) bool { return other == sent }) {
+			c.cite(d.fault)
 		}
 	}
-}
-
-// linkFault returns the fault that is in effect on a link at e, or nil.
-func (c *chain) linkFault(e *trace.Event, from, to string) *trace.Event {
-	link := trace.LinkName(from, to)
-	if last := c.before(e, func(p *trace.Event) bool { return slices.Contains(p.Links, link) }); last != nil && isInjected(last) {
-		return last
-	}
-	return nil
 }
 
 func (c *chain) explainFailover(e *trace.Event) {

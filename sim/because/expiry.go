@@ -98,7 +98,7 @@ func (s *search) explainKeyExpiry(c *trace.ClientInfo, hold *trace.Event, k *key
 	case decision != nil && decision.Validity <= 0 && c.TTL > 0:
 		addCause(NoValidity, decision)
 		return
-	case decision != nil && k.removal.T <= hold.T && decision.Elapsed > 0 && decision.Validity+decision.Drift == c.TTL:
+	case decision != nil && k.removal.T <= hold.T && decision.Elapsed > 0 && 2*decision.Elapsed >= hold.T.Sub(l.since) && decision.Validity+decision.Drift == c.TTL:
 		addCause(ElapsedIgnored, decision)
 		return
 	}

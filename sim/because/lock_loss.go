@@ -123,8 +123,10 @@ func (s *search) explainLockLoss(c *trace.ClientInfo, key string) {
 	if p != nil && slices.ContainsFunc(copies, func(k keyCopy) bool { return k.node == p.Node && k.removal != nil && k.removal.T > p.T }) {
 		s.addPromotion(PrimaryChanged, c, p)
 	}
-	for _, k := range rankRemovals(copies, nodes, present, need) {
-		s.explainKeyRemoval(c, hold, k)
+	for i, k := range rankRemovals(copies, nodes, present, need) {
+		if i == 0 || !s.wouldHaveExpired(c, k, copies) {
+			s.explainKeyRemoval(c, hold, k)
+		}
 	}
 	if len(s.found) == 0 && p != nil {
 		s.findLossBeforeFailover(c, hold, copies, p)
@@ -141,6 +143,19 @@ func (s *search) explainLockLoss(c *trace.ClientInfo, key string) {
 	if lossNoticed != nil && s.inSection(string(c.ID), lossNoticed.T) {
 		s.add(Cause{Kind: LossIgnored, Who: string(c.ID), Event: lossNoticed})
 	}
+}
+
+// wouldHaveExpired reports whether a copy of a key was removed early, but its TTL would have ended before
+// the lock was taken, even with the renewals that the other copies got.
+func (s *search) wouldHaveExpired(c *trace.ClientInfo, k *keyCopy, copies []keyCopy) bool {
+	renewed := k.set.T
+	for _, other := range copies {
+		if other.set.Purpose == trace.ToExtend {
+			renewed = max(renewed, other.set.T)
+		}
+	}
+	early := k.removal.T.Add(k.ttl()/100) < k.set.T.Add(k.ttl())
+	return k.ttl() > 0 && early && renewed.Add(k.ttl()) <= s.expiryPeriodOf(c, k.set, k.removal).taken
 }
 
 // rankRemovals returns the copies of a key that were removed from the given nodes, the most

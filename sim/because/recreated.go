@@ -37,12 +37,12 @@ func (s *search) findRecreationAfterLoss(damage *trace.Event) {
 	if !IsDamage(damage) || !lostLock {
 		return
 	}
-	s.past = s.all[:slices.Index(s.all, damage)]
-	work := last(s.history().Sections, func(section *history.Section) bool { return section.Enter.Who == who })
+	later := searchBefore(s.all, damage)
+	work := last(later.history().Sections, func(section *history.Section) bool { return section.Enter.Who == who })
 	if work == nil || work.End != nil {
 		return
 	}
-	for _, l := range s.recreations(who) {
+	for _, l := range later.recreations(who) {
 		isLock := slices.ContainsFunc(work.Holds, func(h *history.Hold) bool { return h.Start.Key == l.Key })
 		if isLock && l.Start.Seq > work.Enter.Seq {
 			s.add(Cause{Kind: recreatedAfterLoss, Who: who, Key: l.Key, Nodes: []trace.NodeID{l.Node}, Event: l.Start.Event})
@@ -54,7 +54,7 @@ func (s *search) findRecreationAfterLoss(damage *trace.Event) {
 // just before that key.
 func (s *search) findRecreationAfterRelease() {
 	i := slices.IndexFunc(s.found, func(c Cause) bool { return c.Kind == Orphaned })
-	if i < 0 || i >= s.limit {
+	if i < 0 || i >= maxCauses {
 		return
 	}
 	orphan := s.found[i].Event
@@ -65,7 +65,6 @@ func (s *search) findRecreationAfterRelease() {
 		return
 	}
 	s.found = slices.Insert(s.found, i, Cause{Kind: recreatedAfterRelease, Who: orphan.Who, Key: orphan.Key, Event: renewal.Start.Event})
-	s.limit++
 }
 
 // undoesRelease reports whether a lease brought back the value that its owner had released, and

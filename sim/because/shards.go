@@ -29,6 +29,28 @@ func (s *search) redirected(e *trace.Event, c *trace.ClientInfo) bool {
 	})
 }
 
+// explainClusterDown adds the outages of primaries behind a cause in which a node replied CLUSTERDOWN.
+func (s *search) explainClusterDown() {
+	i := slices.IndexFunc(s.found, func(c Cause) bool { return c.Kind == Rejected && strings.HasPrefix(ErrorReply(c.Event), "CLUSTERDOWN") })
+	if i < 0 {
+		return
+	}
+	reply := s.found[i].Event
+	state := s.timeline().At(reply)
+	primaries := slices.DeleteFunc(slices.Clone(state.Nodes), func(id trace.NodeID) bool {
+		promotion := last(s.past, func(e *trace.Event) bool {
+			return e.Kind == trace.Promote && e.Seq < reply.Seq && shardOf(s.start, e.Node) == shardOf(s.start, id)
+		})
+		if promotion != nil {
+			return promotion.Node != id
+		}
+		return slices.ContainsFunc(s.start.Nodes, func(n trace.NodeInfo) bool { return n.ID == id && n.Role == trace.RoleReplica })
+	})
+	for _, outage := range outagesOf(state, string(reply.Node), primaries) {
+		s.addFault(outage)
+	}
+}
+
 // shardOf returns the index of a node's shard. Outside Redis Cluster, all nodes share one.
 func shardOf(start *trace.Event, node trace.NodeID) int {
 	return trace.ShardsOf(start.Nodes).OfNode(slices.IndexFunc(start.Nodes, func(n trace.NodeInfo) bool { return n.ID == node }))

@@ -96,9 +96,8 @@ func (s *search) findRefreshByRetries(obstacles []obstacle, wait *Wait) {
 	}
 }
 
-// addInjectedFaults adds the faults that affected the holder or the waiting client. Only the first few
-// causes are reported, so it moves the first of these faults to the front in two cases: when no
-// reported cause names a fault, and when the fault explains an orphaned key that is reported.
+// addInjectedFaults adds the faults that affected the holder or the waiting client. If no cause
+// has named a fault yet, the first of them goes to the front.
 func (s *search) addInjectedFaults(c *trace.ClientInfo, w *Why, obstacles []obstacle) {
 	wait, known := &w.Wait, len(s.found)
 	for i := range obstacles {
@@ -114,19 +113,10 @@ func (s *search) addInjectedFaults(c *trace.ClientInfo, w *Why, obstacles []obst
 			s.addCrash(s.fault(trace.WhatCrash, stay.Who, stay.To, stay.To))
 		}
 	}
-	if len(s.found) == known {
-		return
+	if len(s.found) > known && !slices.ContainsFunc(s.found[:known], Cause.isFault) {
+		first := s.found[known]
+		s.found = slices.Insert(slices.Delete(s.found, known, known+1), 0, first)
 	}
-	first, reported := s.found[known], s.found[:min(known, maxCauses)]
-	namesFault := slices.ContainsFunc(reported, Cause.isFault)
-	explainsOrphan := slices.ContainsFunc(reported, func(c Cause) bool { return c.Kind == Orphaned && c.Who == first.Who }) &&
-		!slices.ContainsFunc(reported, func(c Cause) bool { return c.Who == first.Who && c.Kind != NodeDown && c.isFault() })
-	if namesFault && explainsOrphan && known >= maxCauses {
-		s.limit++
-	} else if namesFault {
-		return
-	}
-	s.found = slices.Insert(slices.Delete(s.found, known, known+1), 0, first)
 }
 
 // findUnreleasedKey names the client that kept the blocking key, if the search has found no other

@@ -19,14 +19,14 @@ func watchdogKinds() (kinds []string) {
 // A reason goes before that cause, and a remark after it.
 func (s *search) explainWatchdog() {
 	i := slices.IndexFunc(s.found, func(c Cause) bool {
-		return (c.Kind == WorkOverran || c.Kind == Unrenewed || c.Kind == Paused) && c.Gone != nil && c.Gone.Kind == trace.Expire
+		return (c.Kind == WorkOverran || c.Kind == Unrenewed || c.Kind == Paused || c.Kind == Stalled) && c.Gone != nil && c.Gone.Kind == trace.Expire
 	})
 	if i < 0 {
 		return
 	}
 	expired, h := s.found[i], s.history()
 	// Only later events show a renewal that is late, or that a program has a watchdog at all.
-	if len(s.past) < len(s.all) && (s.isProgram(expired.Who) || expired.Kind == WorkOverran && s.client(expired.Who).Watchdog > 0) {
+	if len(s.past) < len(s.all) && (s.isProgram(expired.Who) || (expired.Kind == WorkOverran || expired.Kind == Stalled) && s.client(expired.Who).Watchdog > 0) {
 		h = history.Read(s.all)
 	}
 	lease := first(h.Leases, func(l *history.Lease) bool {
@@ -40,9 +40,12 @@ func (s *search) explainWatchdog() {
 		renewal, shown = diagnosis.WatchdogBlocked, block
 	}
 	cause := Cause{Kind: string(renewal), Who: expired.Who, Key: lease.Key, Nodes: expired.Nodes, Event: shown}
+	if shown == nil && renewal != diagnosis.NoWatchdog {
+		cause.Gone = expired.Gone
+	}
 	absent := renewal == diagnosis.NoWatchdog && s.client(expired.Who).Watchdog == 0
 	switch {
-	case renewal == "", absent && expired.Kind == Paused:
+	case renewal == "", absent && (expired.Kind == Paused || expired.Kind == Stalled):
 	case absent:
 		s.found = slices.Insert(s.found, i+1, cause)
 	case expired.Kind == Paused && renewal != diagnosis.RenewalShortened:
@@ -51,11 +54,15 @@ func (s *search) explainWatchdog() {
 	case renewal == diagnosis.RenewalRefused, renewal == diagnosis.RenewalShortened:
 		s.found = slices.Insert(s.found, i, cause)
 	default:
-		reasons := s.outagesBehindExpiry(lease)
-		if reasons == nil && renewal != diagnosis.NoWatchdog && expired.Kind != Unrenewed {
-			reasons = []Cause{cause}
+		if outages := s.outagesBehindSilence(lease); outages != nil {
+			cause.Kind, cause.Event, cause.Gone = string(diagnosis.RenewalMissed), nil, expired.Gone
+			for _, outage := range outages {
+				s.addFault(outage)
+			}
 		}
-		s.found = slices.Insert(s.found, i, reasons...)
+		if cause.Kind != string(diagnosis.NoWatchdog) && (expired.Kind != Unrenewed || renewal == diagnosis.RenewalNotCopied) {
+			s.found = slices.Insert(s.found, i, cause)
+		}
 	}
 }
 
@@ -68,21 +75,18 @@ func (s *search) blockBehindExpiry(lease *history.Lease) *trace.Event {
 	})
 }
 
-// outagesBehindExpiry returns the faults that kept a holder from renewing a lease, if they did so for at
-// least half of the time since its last renewal.
-func (s *search) outagesBehindExpiry(lease *history.Lease) []Cause {
+// outagesBehindSilence returns the outages that cut a program off for at least half of the time since it
+// last renewed a lease. Its library sends nothing while it is disconnected, so no lost message shows them.
+func (s *search) outagesBehindSilence(lease *history.Lease) []Cause {
+	if !s.isProgram(lease.Owner) {
+		return nil
+	}
 	from, to := lease.TTLAt(lease.End.Event).T, lease.End.T
 	state, total := s.timeline().Longest(from, to, s.cutOff(lease.Owner))
 	if state == nil || 2*total < to.Sub(from) {
 		return nil
 	}
-	causes := s.outagesIn(state, lease.Owner)
-	for i := range causes {
-		if c := &causes[i]; c.Kind != noQuorum {
-			c.Kind, c.Event, c.Away = string(diagnosis.RenewalMissed), nil, c.Event
-		}
-	}
-	return causes
+	return outagesOf(state, lease.Owner, state.Voters(s.redisNodes(lease.Owner)))
 }
 
 // failedBeforePause reports whether a built-in watchdog's renewals had begun to time out before its

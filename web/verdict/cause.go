@@ -17,15 +17,17 @@ import (
 	"lockstep/web/words"
 )
 
-// addCauses adds a sentence for each cause, and says when the first orphaned key expired.
+// addCauses adds a sentence for each cause in order of time, and says when the first orphaned key expired.
 func (x *explainer) addCauses(causes []because.Cause, forever bool) {
-	for i := range causes {
-		cause := &causes[i]
-		x.addCause(x.describeCause(cause))
+	if len(causes) > 0 && x.verdict.firstCause == "" {
+		x.verdict.firstCause = x.describeCause(&causes[0])
+	}
+	for _, cause := range inOrderOfTime(causes) {
+		x.addSentence(x.describeCause(cause))
 		if cause.Kind == because.ForeignDelete {
 			x.mentioned = append(x.mentioned, &trace.Event{Rule: trace.RuleForeignRelease})
 		}
-		first := i == 0 || causes[0].Event != nil && causes[0].Event.Kind != trace.Violation && cause.Kind == because.Orphaned && causes[0].Who == cause.Who
+		first := cause == &causes[0] || causes[0].Event != nil && causes[0].Event.Kind != trace.Violation && cause.Kind == because.Orphaned && causes[0].Who == cause.Who
 		if e := cause.OrphanExpiry(x.events); e != nil && first && !forever {
 			x.say("verdict.expired", "t", x.time(e.T))
 		}

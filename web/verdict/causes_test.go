@@ -70,7 +70,7 @@ var watchdogCases = []reportedCase{
 	},
 	{name: "a single renewal", scenario: "renewing", edits: list("setInterval", "setTimeout"), outcome: "broken", says: list("stopped after its renewal at 1 s")},
 	{
-		name: "a partitioned watchdog", scenario: "renewing", outcome: "broken", says: list("A partition separated A from n1, so it could not renew"),
+		name: "a partitioned watchdog", scenario: "renewing", outcome: "broken", says: list("A network partition separated A from n1. A’s renewals did not reach n1 in time"),
 		set: "faults=[{at: 1.5s, partition: {cut: [[A], [n1]]}}, {at: 6s, heal: all}]",
 	},
 }

@@ -26,7 +26,7 @@ type Verdict struct {
 	firstCause    string
 }
 
-// FirstCause returns the sentence of Why that states the first cause, or "" if there is none.
+// FirstCause returns the sentence of Why that states the most direct cause, or "" if there is none.
 func (v Verdict) FirstCause() string { return v.firstCause }
 
 // Judge explains a run's outcome, with the causes that its trace shows. events must begin with
@@ -136,6 +136,12 @@ func (x *explainer) time(t trace.Time) string {
 	if x.clock != nil {
 		return x.clock(t)
 	}
+	// Tenths of a minute would give events that are seconds apart the same time.
+	const tenth = 100 * trace.Millisecond
+	if d := (trace.Duration(t) + tenth/2) / tenth * tenth; d >= 2*trace.Minute && d%trace.Minute != 0 {
+		minutes := x.phrases.Say("unit.min", "n", strconv.Itoa(int(d/trace.Minute)))
+		return minutes + " " + x.phrases.Say("unit.s", "n", trace.Decimal(int64(d%trace.Minute/tenth), 1))
+	}
 	return words.RoundedTime(x.phrases, t)
 }
 
@@ -154,12 +160,20 @@ func (x *explainer) explainViolation() {
 	}
 	unsaid := x.causes
 	for i, e := range x.why.Events {
-		due := slices.IndexFunc(unsaid, func(c because.Cause) bool { return c.Event != nil && c.Event.Seq > e.Seq })
-		if due < 0 || i+1 == len(x.why.Events) {
-			due = len(unsaid)
+		var due, later []because.Cause
+		follows := false
+		for _, c := range unsaid {
+			if c.Event != nil { // a remark goes with the cause before it
+				follows = c.Event.Seq > e.Seq && i+1 < len(x.why.Events)
+			}
+			if follows {
+				later = append(later, c)
+			} else {
+				due = append(due, c)
+			}
 		}
-		x.addCauses(unsaid[:due], x.why.Forever)
-		unsaid = unsaid[due:]
+		x.addCauses(due, x.why.Forever)
+		unsaid = later
 		switch {
 		case e.Rule == trace.RuleForeignRelease && i+1 == len(x.why.Events):
 			// It came after all other deciding events, and had no effect on the outcome.

@@ -20,6 +20,7 @@ const (
 	WatchdogStopped    Renewal = "watchdog.stopped"     // it sent no renewal after one that succeeded
 	RenewalLate        Renewal = "watchdog.late"        // it sent the next renewal after the expiry
 	RenewalMissed      Renewal = "watchdog.missed"      // no renewal reached the key's node in time
+	RenewalNotCopied   Renewal = "watchdog.not-copied"  // the primary ran a renewal, which its successor never received
 	RenewalRefused     Renewal = "watchdog.refused"     // the node ran a renewal, which left the TTL as it was
 	RenewalShortened   Renewal = "watchdog.shortened"   // the last renewal set a shorter TTL than the lock had
 )
@@ -27,7 +28,7 @@ const (
 // Renewals lists the values of [Renewal].
 var Renewals = []Renewal{
 	NoWatchdog, WatchdogNotStarted, WatchdogPaused, WatchdogBlocked, WatchdogStopped,
-	RenewalLate, RenewalMissed, RenewalRefused, RenewalShortened,
+	RenewalLate, RenewalMissed, RenewalNotCopied, RenewalRefused, RenewalShortened,
 }
 
 // WhyExpired returns what the owner of an expired lease did to renew it, and the Exec event that shows
@@ -45,7 +46,15 @@ func WhyExpired(h *history.History, lease *history.Lease) (Renewal, *trace.Event
 	renewed := slices.Contains(renewals, set.Command)
 	inTime := func(c *history.Command) bool { return precedes(set.Event, c.Sent) && precedes(c.Sent, expiry) }
 	refused := last(renewals, func(c *history.Command) bool { return inTime(c) && c.Node == lease.Node && precedes(c.Ran, expiry) })
+	var uncopied *history.Effect
+	if origin := lease.Origin; origin != nil && origin.Node != lease.Node {
+		uncopied = last(origin.TTLs, func(f *history.Effect) bool {
+			return f.Seq < expiry.Seq && slices.Contains(renewals, f.Command) && f.T.Add(f.TTL()) > expiry.T.Add(trace.Second/10)
+		})
+	}
 	switch {
+	case uncopied != nil:
+		return RenewalNotCopied, uncopied.Event
 	case renewed && slices.ContainsFunc(lease.TTLs, func(f *history.Effect) bool { return f.Seq < set.Seq && 10*set.TTL() < 9*f.TTL() }):
 		return RenewalShortened, set.Event
 	case refused != nil:

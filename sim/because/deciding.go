@@ -1,0 +1,216 @@
+package because
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/internal/analysis/history"
+	"lockstep/sim/trace"
+)
+
+// addDecidingFaults names every fault that lost or delayed a message on which the failure depended.
+// Such faults change no key, so the history of the keys does not show them.
+func (s *search) addDecidingFaults(w *Why) {
+	switch {
+	case len(s.timeline()) == 1: // no fault took effect
+	case len(w.Events) > 0:
+		if loss := s.lockLoss(); loss != nil {
+			s.addLostKeys(loss)
+			s.addLostCopies(loss)
+			s.addDelays(loss)
+		}
+	case s.client(w.Wait.Who) != nil && w.selfWait == nil:
+		s.addSpoiledAttempts(&w.Wait)
+		s.addHaltedHolders(w)
+	}
+}
+
+// addFault adds a cause, unless one of another kind names its fault already.
+func (s *search) addFault(c Cause) {
+	fault := cmp.Or(c.Away, c.Event)
+	names := func(o Cause) bool {
+		switch {
+		case o.Kind == c.Kind:
+			return false // they are merged, if they differ only in their nodes
+		case o.Kind == DataLost && c.Kind == NodeDown, o.Kind == MessageLost && o.Who == c.Who && fault.What == trace.WhatDrop:
+			return slices.Contains(o.Nodes, c.Nodes[0]) // it stands for several faults
+		}
+		return o.Event == fault || o.Away == fault
+	}
+	if !slices.ContainsFunc(s.found, names) {
+		s.add(c)
+	}
+}
+
+// A lostHold is a hold whose lock was lost before the end of s.past.
+type lostHold struct {
+	holder        *trace.ClientInfo
+	attempt, hold *trace.Event
+	copies        []keyCopy
+	taken         trace.Time // when another client acquired the lock, or else when the harm was done
+
+	finish      *trace.Event // the arrival of its write, or else the end of its work; nil if there is none
+	disruptions []disruption // of its messages, from its attempt until finish
+}
+
+// lockLoss returns the hold whose loss the causes describe, or nil.
+func (s *search) lockLoss() *lostHold {
+	i := slices.IndexFunc(s.found, func(c Cause) bool { return c.Gone != nil || c.Kind == Promoted || c.Kind == reelected })
+	if i < 0 {
+		return nil
+	}
+	who := s.found[i].Who
+	l := &lostHold{holder: s.client(who), hold: s.last(ofKind(trace.Hold, who)), taken: s.past[len(s.past)-1].T}
+	if l.holder == nil || l.hold == nil {
+		return nil
+	}
+	if rival := s.firstAfter(l.hold, func(e *trace.Event) bool { return e.Kind == trace.Hold && e.Who != who }); rival != nil {
+		l.taken = rival.T
+	}
+	l.copies = s.keyCopies(l.holder, l.hold.Key, l.hold.Token)
+	rest := s.all[slices.Index(s.all, l.hold)+1:]
+	if next := slices.IndexFunc(rest, ofKind(trace.Hold, who)); next >= 0 {
+		rest = rest[:next]
+	}
+	l.finish = cmp.Or(first(rest, ofKind(trace.Write, who)), first(rest, ofKind(trace.Leave, who)))
+	l.attempt = cmp.Or(last(s.all[:slices.Index(s.all, l.hold)], func(e *trace.Event) bool {
+		return e.Who == who && e.Kind == trace.Phase && e.Phase == trace.PhaseAsk && e.Activity == ""
+	}), l.hold)
+	until := max(slices.Index(s.all, l.finish), len(s.past))
+	l.disruptions = s.disruptions(s.all[slices.Index(s.all, l.attempt):until], involves(who))
+	return l
+}
+
+// addLostKeys names the faults behind the acquisitions and renewals that would have kept the holder's
+// key on a node until the lock was taken.
+func (s *search) addLostKeys(l *lostHold) {
+	quorum, renewed := l.holder.UsesQuorum(), l.hold.T
+	for _, k := range l.copies {
+		renewed = max(renewed, k.set.T)
+	}
+	for _, d := range l.disruptions {
+		sent, arrival := d.sent, max(d.sent.Arrive, d.fault.Arrive)
+		wouldLast := l.holder.TTL == 0 || max(sent.T, renewed).Add(l.holder.TTL) > l.taken
+		if d.name.Reply || sent.T > l.taken || !wouldLast || quorum && !s.grantedToRival(l, d.name.Node) {
+			continue
+		}
+		onNode := func(k keyCopy) bool { return k.node == d.name.Node || !quorum }
+		expiredWithout := func(k keyCopy) bool {
+			return onNode(k) && k.removal != nil && k.removal.Kind == trace.Expire && k.set.T <= max(sent.T, arrival) &&
+				sent.T <= k.removal.T && (d.delay == 0 && k.set.Seq < sent.Seq || arrival >= k.removal.T)
+		}
+		switch sent.Purpose {
+		case trace.ToAcquire:
+			if quorum && !slices.ContainsFunc(l.copies, onNode) {
+				s.addFault(d.cause())
+			}
+		case trace.ToExtend:
+			if slices.ContainsFunc(l.copies, expiredWithout) {
+				s.addFault(d.cause())
+			}
+		}
+	}
+}
+
+// grantedToRival reports whether another client has the holder's key on a node.
+func (s *search) grantedToRival(l *lostHold, node trace.NodeID) bool {
+	return slices.ContainsFunc(s.history().Leases, func(lease *history.Lease) bool {
+		return lease.End == nil && lease.Node == node && lease.Key == l.hold.Key && lease.Owner != l.hold.Who
+	})
+}
+
+// addLostCopies names the faults that kept the holder's key, or its renewal, from a promoted replica.
+func (s *search) addLostCopies(l *lostHold) {
+	p := s.last(func(e *trace.Event) bool { return s.promotes(e, l.holder) && e.Seq > l.hold.Seq })
+	if p == nil {
+		return
+	}
+	i := slices.IndexFunc(l.copies, func(k keyCopy) bool { return string(k.node) == p.From })
+	if i < 0 {
+		return
+	}
+	before, set := s.past[:slices.Index(s.past, p)], l.copies[i].set
+	// After one lost batch, a primary sends nothing until the replica has synced again.
+	applied := cmp.Or(last(before, func(e *trace.Event) bool { return e.Kind == trace.Replicate && e.Node == p.Node }), s.start)
+	for _, d := range s.disruptions(before, func(e *trace.Event) bool { return e.From == p.From && e.To == string(p.Node) }) {
+		if d.delay == 0 && d.sent.Seq > applied.Seq || d.delay > 0 && d.sent.Seq > set.Seq && d.sent.Msg != applied.Msg && max(d.sent.Arrive, d.fault.Arrive) > p.T {
+			s.addFault(d.cause())
+		}
+	}
+	if crash := s.fault(trace.WhatCrash, string(p.Node), applied.T, p.T); crash != nil { // it closed the connection
+		s.addFault(Cause{Kind: NodeDown, Who: l.hold.Who, Nodes: []trace.NodeID{p.Node}, Event: crash})
+	}
+}
+
+// addDelays names the faults that kept the holder at work until its lock was taken: those without which
+// it would have finished in time. If several were each enough, it names the longest.
+func (s *search) addDelays(l *lostHold) {
+	var causes []Cause
+	delays := make(map[*trace.Event]trace.Duration)
+	var total trace.Duration
+	add := func(c Cause, delay trace.Duration) {
+		if delay > 0 {
+			causes, total = append(causes, c), total+delay
+			delays[c.Event] += delay
+		}
+	}
+	for _, d := range l.disruptions {
+		add(d.cause(), l.holdUp(&d))
+	}
+	for _, state := range s.timeline().From(l.attempt) {
+		f := state.Since
+		switch {
+		case !isHalt(f) || isCrash(f) || f.Who != l.hold.Who || f.Seq < l.attempt.Seq || l.finish != nil && f.Seq > l.finish.Seq:
+		case f.Seq > l.hold.Seq:
+			add(Cause{Kind: PausedInSection, Who: f.Who, Event: f}, s.holdUpBy(f))
+		default:
+			c := Cause{Kind: PausedWithKey, Who: f.Who, Event: f}
+			for _, k := range l.copies {
+				c.Nodes = append(c.Nodes, k.node)
+			}
+			add(c, s.holdUpBy(f))
+		}
+	}
+	inTimeWithout := func(delay trace.Duration) bool {
+		if l.finish == nil {
+			return 2*delay >= l.taken.Sub(l.hold.T)
+		}
+		return l.finish.T > l.taken && l.finish.T.Add(-delay) <= l.taken
+	}
+	causes = slices.DeleteFunc(causes, func(c Cause) bool { return c.Event.T > l.taken })
+	for _, c := range causes {
+		if inTimeWithout(delays[c.Event]) {
+			s.addFault(c)
+		}
+	}
+	named := func(c Cause) bool { return delays[c.Event] > 0 }
+	if len(causes) > 0 && inTimeWithout(total) && !slices.ContainsFunc(s.found, named) {
+		s.addFault(slices.MaxFunc(causes, func(a, b Cause) int { return cmp.Compare(delays[a.Event], delays[b.Event]) }))
+	}
+}
+
+// holdUpBy returns how much later a pause or stall made its client finish. The time for which the client
+// would have been waiting anyway, for its work or for an earlier halt to end, does not count.
+func (s *search) holdUpBy(halt *trace.Event) trace.Duration {
+	busy, before := halt.T, s.all[:slices.Index(s.all, halt)]
+	if step := last(before, func(e *trace.Event) bool { return e.Kind == trace.Phase && e.Who == halt.Who && e.Activity == "" }); step != nil {
+		busy = max(busy, step.T.Add(step.Lasts))
+	}
+	for _, f := range filter(before, func(e *trace.Event) bool { return isHalt(e) && e.Who == halt.Who }) {
+		busy = max(busy, f.T.Add(f.Lasts))
+	}
+	return halt.T.Add(halt.Lasts).Sub(busy)
+}
+
+// holdUp returns how much later a disruption made the holder finish.
+func (l *lostHold) holdUp(d *disruption) trace.Duration {
+	switch purpose := d.sent.Purpose; {
+	case purpose == trace.ToRead, purpose == trace.ToWrite && !d.name.Reply:
+		return d.delay
+	case purpose == trace.ToAcquire && d.sent.Seq < l.hold.Seq && d.delay == 0:
+		return l.holder.NodeTimeout
+	case purpose == trace.ToAcquire && d.sent.Seq < l.hold.Seq:
+		return min(d.delay, cmp.Or(l.holder.NodeTimeout, d.delay))
+	}
+	return 0
+}

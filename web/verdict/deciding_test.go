@@ -1,0 +1,70 @@
+package verdict_test
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/sim/run"
+	"lockstep/web/verdict"
+)
+
+func TestDecidingFaultsAreNamedInOrder(t *testing.T) {
+	const (
+		short    = "clients.A.repeat.until=20s; clients.B.repeat.until=20s; "
+		single   = short + "cluster={single: {}}; "
+		watchdog = "lock.watchdog=ttl*3/5; "
+		stall    = "{at: 3.4s, stall: {client: A, for: 8.5s}}"
+		late     = "clients.A.start=25s; clients.B.start=25s; clients.A.repeat.until=30s; clients.B.repeat.until=30s; "
+	)
+	for _, c := range []struct {
+		set         string
+		says, omits []string
+	}{
+		{
+			set:  short + "cluster={independent: 5}; lock.kind=redlock; faults=[{at: 0s, partition: {cut: [[A], [n2, n4]]}}, {at: 1s, crash: {node: n3, restart: 1s}}]",
+			says: list("separated A from n2 and n4", "n3 crashed at 1 s"),
+		},
+		{
+			set:  short + "cluster={independent: 5}; lock.kind=redlock; faults=[{at: 0s, partition: {cut: [[A], [n2]]}}, {at: 1s, flush: {node: n3}}, " + stall + "]",
+			says: list("stalled"), omits: list("partition", "Flushing"),
+		},
+		{set: single + watchdog + "faults=[{at: 1s, partition: {cut: [[A], [n1]]}}, " + stall + "]", says: list("separated A from n1", "stalled", "renewals timed out")},
+		{set: single + watchdog + "faults=[{at: 1s, slow: {link: [A, n1], by: 7s}}, " + stall + "]", says: list("Latency between A and n1", "stalled")},
+		{set: short + watchdog + "faults=[{at: 3.2s, crash: {node: n1}}, " + stall + "]", says: list("renewal at 3 s was never replicated to n2", "n1 crashed", "stalled")},
+		{set: single + "faults=[{at: 0s, delay: {msg: A/1/write>stock, by: 3s}}]", says: list("delayed A’s write by 3 s", "expired at 5 s")},
+		{set: short + "cluster.replicated.lag=100ms; faults=[{at: 0s, partition: {cut: [[n1], [n2]]}}, {at: 1s, crash: {node: n1}}]", says: list("separated n1 from n2", "n1 crashed")},
+		{set: short + "faults=[{at: 5.9s, partition: {cut: [[B], [n1, n2, s1, s2, s3]]}}]", says: list("separated B from n1")},
+		{set: late + "cluster={sharded: 3}; faults=[{at: 1s, crash: {node: n1}}]", says: list("n1 had crashed")},
+		{
+			set: late + "faults=[{at: 1s, crash: {sentinel: s1, restart: 20s}}, {at: 1s, crash: {sentinel: s2, restart: 20s}}, " +
+				"{at: 1s, crash: {sentinel: s3, restart: 20s}}, {at: 2s, crash: {node: n1}}]",
+			says: list("With s1, s2 and s3 down", "n1 had crashed", "ten times down_after"),
+		},
+		{set: "clients.A.start=30m; clients.B.start=30m; clients.A.repeat.until=31m; clients.B.repeat.until=31m; faults=[{at: 1801s, pause: {client: A, for: 9s}}]", says: list("at 30 min 1 s", "at 30 min 5 s")},
+	} {
+		r := run.Run{Scenario: "shop"}
+		for setting := range strings.SplitSeq(c.set, "; ") {
+			name, value, _ := strings.Cut(setting, "=")
+			r.Params = append(r.Params, run.Param{Name: name, Value: value})
+		}
+		why := verdict.Judge(catalog("en"), play(t, &r)).Why
+		rest, found := why, true
+		for _, want := range c.says {
+			if _, rest, found = strings.Cut(rest, want); !found {
+				t.Errorf("%s:\n%q is missing or out of order in %q", c.set, want, why)
+				break
+			}
+		}
+		for _, unwanted := range c.omits {
+			if strings.Contains(why, unwanted) {
+				t.Errorf("%s:\n%q decided nothing in %q", c.set, unwanted, why)
+			}
+		}
+	}
+}
+
+func TestAStoppedWatchdogIsNamedDuringAStall(t *testing.T) {
+	if why := verdict.Judge(catalog("en"), play(t, &run.Run{Scenario: "watchdog-bound"})).Why; !strings.Contains(why, "watchdog stopped after its renewal at 6 s") {
+		t.Error(why)
+	}
+}
