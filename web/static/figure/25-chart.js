@@ -9,7 +9,7 @@
    */
   const followSteps = (figure) => {
     let [reached, shown, varied] = [false, false, false];
-    new MutationObserver(() => {
+    const update = () => {
       const data = figure.dataset;
       const wentBack = varied && !data.variant;
       varied = Boolean(data.variant);
@@ -18,7 +18,9 @@
       if (due && (!shown || wentBack)) data.lanes = "whole";
       else if (shown && !due) delete data.lanes;
       shown = due;
-    }).observe(figure, { attributeFilter: ["data-last-stop", "data-mode", "data-variant"] });
+    };
+    // boot/35-lanes.js closes the chart when a control's run is left, so this must come after its observer.
+    new MutationObserver(() => queueMicrotask(update)).observe(figure, { attributeFilter: ["data-last-stop", "data-mode", "data-variant"] });
   };
 
   /**

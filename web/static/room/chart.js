@@ -15,4 +15,5 @@ function draw() {
 }
 
 onScene(draw);
-new MutationObserver(draw).observe(stage, { attributeFilter: ["data-caption-time", "data-variant", "data-mode"] });
+// boot/35-lanes.js closes the chart when a control's run is left, so this must come after its observer.
+new MutationObserver(() => queueMicrotask(draw)).observe(stage, { attributeFilter: ["data-caption-time", "data-variant", "data-mode"] });
