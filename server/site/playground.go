@@ -1,12 +1,14 @@
 package site
 
 import (
+	"errors"
 	"html/template"
 	"net/http"
 	"slices"
 	"strconv"
 
 	"lockstep/server/lesson"
+	"lockstep/server/mistake"
 	"lockstep/server/playground"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -108,10 +110,13 @@ func (pp *playgroundPages) serveStage(w http.ResponseWriter, r *http.Request, la
 		}
 		return renderPage(pp.template, v)
 	})
+	var incomplete *scenario.InputError
 	switch {
 	case err == nil:
 		p.serve(w, r)
 	case r.Context().Err() != nil: // the client has disconnected
+	case errors.As(err, &incomplete): // such as a world for programs, which has no lock
+		pp.errors.serveDetail(w, r, http.StatusConflict, mistake.Say(pp.stage.phrases[lang], incomplete))
 	default:
 		pp.errors.serveFailure(w, r, "site: cannot render scenario", "scenario", spec.scenario.ID, "err", err)
 	}

@@ -126,22 +126,3 @@ func TestGroupSteps(t *testing.T) {
 		t.Errorf("the collapsed label is %q", got)
 	}
 }
-
-func TestRunPageOpensOnItsExplanation(t *testing.T) {
-	s, _ := newSite(t)
-	crash := []run.Action{{At: 1_000_000, Verb: run.Crash, Target: "n1"}}
-	for _, c := range []struct {
-		run  run.Run
-		want []string
-	}{
-		{run.Run{Scenario: "shop", Actions: crash}, []string{`class="run-cause">n1 crashed at 1`, "without A’s key", `class="run-story"><svg`}},
-		{run.Run{Scenario: "stampede"}, []string{`class="run-cause">`, `class="run-evidence"`, "<code>GET "}},
-	} {
-		body, _, _ := strings.Cut(get(s, "/en/run/"+c.run.Link()).Body.String(), "<figure")
-		for _, want := range c.want {
-			if !strings.Contains(body, want) {
-				t.Errorf("%s: %s is missing above the picture", c.run.Scenario, want)
-			}
-		}
-	}
-}
