@@ -31,7 +31,9 @@ func (f *Figure) ShowVariant(run string, at trace.Time, shown func()) {
 		feed := f.variant.pending
 		f.variant.pending = nil
 		if f.variant.original == nil {
-			f.player.Pause()
+			if f.player.Playing() { // with reduced motion, Pause would move a paused playhead back to the last event
+				f.player.Pause()
+			}
 			f.variant.original = &source{f.player, f.feed}
 		}
 		p.SeekTo(at, -1)
