@@ -35,6 +35,7 @@ var summaryNames = []string{"in-short", "summary", "conclusion", "recap", "takea
 var (
 	// pageReferences matches sanitized markup that only works on the lesson's page.
 	pageReferences = regexp.MustCompile(`<sup id="fnref.*?</sup>|</?a(\s[^>]*)?>| id="[^"]*"`)
+	externalLink   = regexp.MustCompile(`(?s)<a href="(https?://[^"]*)"[^>]*>(.*?)</a>`)
 	imageTag       = regexp.MustCompile(`<img\s[^>]*>`)
 )
 
@@ -48,7 +49,8 @@ func (c *compiler) extractSlides(doc *ast.Document) {
 		for _, n := range nodes {
 			c.report(md.Renderer().Render(&out, c.source, n))
 		}
-		return template.HTML(pageReferences.ReplaceAllString(out.String(), ""))
+		text := externalLink.ReplaceAllString(out.String(), `$2<span data-address="$1"></span>`) // the handout prints it
+		return template.HTML(pageReferences.ReplaceAllString(text, ""))
 	}
 	withoutImages := func(nodes []ast.Node) template.HTML {
 		return template.HTML(imageTag.ReplaceAllString(string(render(nodes...)), ""))

@@ -24,6 +24,14 @@ type playedMove struct {
 	explained bool // the generated answer gives a reason
 }
 
+// describe names the move as a reply would.
+func (m *playedMove) describe() string {
+	if m.IsTap() {
+		return fmt.Sprintf("%s at %v (%s)", tapreply.Name(m.Target), trace.Duration(m.At), m.Name)
+	}
+	return fmt.Sprintf("the card %q", m.Name)
+}
+
 // checkMoves plays the first moves of each challenge. It lists those that lose without a reason,
 // and warns about replies that do not answer a losing tap. Translations are covered by the
 // comparison of lesson structure.
@@ -47,6 +55,9 @@ func (c *checker) checkMoves() {
 			}
 			for _, text := range c.stripMistakes(x, played) {
 				c.warn(Problem{l.File, b.Line, text})
+			}
+			if wins := slices.DeleteFunc(slices.Clone(played), func(m playedMove) bool { return !m.won }); l.IsRounds && len(wins) > 1 {
+				c.advise(Problem{l.File, b.Line, fmt.Sprintf("%s and %s both win, but a room scores only one move as right; remove one of them, or make the goal stricter", wins[0].describe(), wins[1].describe())})
 			}
 			for _, reply := range x.Replies {
 				for _, text := range replyMistakes(&reply, played) {
@@ -92,16 +103,12 @@ func (c *checker) grade(x *lesson.Challenge, r *run.Run) (won, explained bool, e
 	return true, true, nil
 }
 
-// unexplained lists the moves that lose without a reason, as a reply would name them.
+// unexplained lists the moves that lose without a reason.
 func unexplained(played []playedMove) string {
 	var list []string
 	for _, m := range played {
-		switch {
-		case m.won || m.explained || m.Reply != "":
-		case m.IsTap():
-			list = append(list, fmt.Sprintf("%s at %v (%s)", tapreply.Name(m.Target), trace.Duration(m.At), m.Name))
-		default:
-			list = append(list, fmt.Sprintf("the card %q", m.Name))
+		if !m.won && !m.explained && m.Reply == "" {
+			list = append(list, m.describe())
 		}
 	}
 	return strings.Join(list, ", ")

@@ -2,6 +2,7 @@ package lint_test
 
 import (
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -60,5 +61,21 @@ func TestMovesOfAnAuthorsChallenge(t *testing.T) {
 				t.Errorf("got %q\nwant %q", got, c.want)
 			}
 		})
+	}
+}
+
+func TestASecondWinningMoveInTheRounds(t *testing.T) {
+	game := "# Game\n\n## Round\n\n" + strings.Replace(ownChallenge, "100ms, name: Late", "2100us, name: Later", 1) + "```\n"
+	builtIn, disk := toFS(validCourse(t)), toFS(course{"own.md": game, "playground.yaml": "rounds: own\n"})
+	tree := maps.Clone(builtIn)
+	maps.Copy(tree, disk)
+	r, err := lint.CheckFolder(lint.Folder{Disk: disk, BuiltIn: builtIn, Tree: tree})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !slices.ContainsFunc(r.Advice, func(p lint.Problem) bool {
+		return strings.Contains(p.Text, "A at 2ms (Crash A) and A at 2.1ms (Crash A) both win")
+	}) {
+		t.Errorf("advice: %v; problems: %v", r.Advice, r.Problems)
 	}
 }

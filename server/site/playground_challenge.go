@@ -76,7 +76,7 @@ func (b *stageBuilder) challengeView(ctx context.Context, v *view, spec *stageSp
 		if x.Game != nil {
 			p.Round = x.Game.Label(v.phrases, challenge)
 		}
-		if i > 0 && onPage[i-1].Kind == lesson.ChallengeBreak && len(p.Cards) > 0 {
+		if spec.start == nil && i > 0 && onPage[i-1].Kind == lesson.ChallengeBreak && len(p.Cards) > 0 { // in a room, a win stands alone
 			x.Puzzles[i-1].Repair = p
 		}
 		x.Puzzles = append(x.Puzzles, p)

@@ -15,7 +15,7 @@ import (
 const maxKeyForm = 4 << 10
 
 // roomActions handles the requests about a room that do not show it: claiming it with its key,
-// moving it to another topic, announcing it to a class, exporting its votes,
+// moving it to another topic, announcing it to a class, exporting and scoring its votes,
 // and opening its run in the playground.
 type roomActions struct {
 	loader  *roomLoader
@@ -35,6 +35,7 @@ func (a *roomActions) register(mux *http.ServeMux) error {
 		mux.HandleFunc("POST "+at+"/class", a.ownerCommand(a.classes.toggle))
 		mux.HandleFunc("POST "+at+"/invitation", a.ownerCommand(a.classes.toggleInvitation))
 		mux.HandleFunc("GET "+at+"/answers.csv", a.loader.withRoom(a.serveAnswers))
+		mux.HandleFunc("GET "+at+"/score", a.loader.withRoom(a.serveScore))
 		mux.HandleFunc("GET "+at+"/run", a.loader.withRoom(a.redirectToRun))
 	}
 	return nil

@@ -3,7 +3,6 @@ package site
 import (
 	"context"
 	"fmt"
-	"html"
 	"slices"
 
 	"lockstep/internal/playground/tap"
@@ -14,15 +13,6 @@ import (
 	"lockstep/sim/run"
 	"lockstep/web/phrase"
 )
-
-// A ballotOption is a move that a room can vote for.
-type ballotOption struct {
-	// key names the move to web/static/room/ballot-state.js. For a tap, it is the index of the
-	// moment and the target, as in "1 node:n1". For a card, it is "card" and its index.
-	key   string
-	label string // HTML
-	run   run.Run
-}
 
 // ballotQuestion returns the poll in which a room chooses its move in x. It returns nil if no
 // single tap or card wins, and the presenter then plays alone.
@@ -38,8 +28,8 @@ func (c *roomContent) ballotQuestion(ctx context.Context, x *lesson.Challenge) (
 		return nil, err
 	}
 	q := &room.Question{ID: x.Slug + "/" + x.ID, Ask: make(room.Text), Right: right}
-	for range options {
-		q.Options = append(q.Options, make(room.Text))
+	for _, o := range options {
+		q.Options = append(q.Options, room.Text{moveEntry: o.key})
 	}
 	for _, lang := range phrase.Languages {
 		translated, ok := attempt.Find(c.course, lang, q.ID)
@@ -55,7 +45,7 @@ func (c *roomContent) ballotQuestion(ctx context.Context, x *lesson.Challenge) (
 		}
 		q.Ask[lang] = string(translated.Ask)
 		for i, o := range labeled {
-			q.Options[i][lang] = fmt.Sprintf("<span data-move='%s'>%s</span>", html.EscapeString(o.key), o.label)
+			q.Options[i][lang] = o.label()
 		}
 	}
 	return q, nil
@@ -80,21 +70,32 @@ func (c *roomContent) ballotOptions(ctx context.Context, lang string, x *lesson.
 			if m.Kind == tap.Console {
 				return nil, nil
 			}
-			label := html.EscapeString(m.Name)
+			o := ballotOption{key: fmt.Sprint(i, " ", m.Target.String()), name: m.Name, run: m.Run}
 			if len(x.Moments) > 1 {
-				label += " <small>(" + html.EscapeString(moment.Name) + ")</small>"
+				o.detail = moment.Name
 			}
-			options = append(options, ballotOption{fmt.Sprint(i, " ", m.Target.String()), label, m.Run})
+			options = append(options, o)
 		}
 	}
 	for i, card := range page.Cards {
-		label := html.EscapeString(card.Name)
-		if card.Text != "" {
-			label += " <small>(" + html.EscapeString(card.Text) + ")</small>"
-		}
-		options = append(options, ballotOption{fmt.Sprint("card ", i), label, card.Run})
+		options = append(options, ballotOption{fmt.Sprint("card ", i), card.Name, card.Text, card.Run})
 	}
 	return options, nil
+}
+
+// isOutdated reports whether q is a ballot whose options are no longer the moves of its challenge.
+func (c *roomContent) isOutdated(v *roomRequest, q *room.Question) bool {
+	if !isBallot(q) || !v.scenes[v.topic].SameTopic(v.scenes[q.Scene]) {
+		return false
+	}
+	x, ok := attempt.Find(c.course, v.roomLang, q.ID)
+	if !ok {
+		return true
+	}
+	options, err := c.ballotOptions(v.r.Context(), v.roomLang, x)
+	return err == nil && !slices.EqualFunc(q.Options, options, func(stored room.Text, o ballotOption) bool {
+		return sameMove(readOption(stored, v.roomLang), o)
+	})
 }
 
 // winningOption returns the index of an option that meets x's goal, or -1. It tries those that

@@ -9,14 +9,18 @@ import (
 	"lockstep/server/room"
 )
 
-func topicOfRounds(t *testing.T, game string) room.Topic {
+func roundsContent(t *testing.T, game string) *roomContent {
 	t.Helper()
 	c := newSiteWithLessons(t, fstest.MapFS{
 		"breaking.en.md": {Data: []byte(challengeLesson)}, "game.en.md": {Data: []byte(game)},
 		"playground.yaml": {Data: []byte("rounds: game\ngroups: []\n")},
 	}).config
-	content := &roomContent{course: c.Course, library: c.Library, phrases: c.Phrases, stage: newStageBuilder(&c, nil), log: c.Log}
-	topic, _ := content.topic("en", "", "", "game")
+	return &roomContent{course: c.Course, library: c.Library, phrases: c.Phrases, stage: newStageBuilder(&c, nil), log: c.Log}
+}
+
+func topicOfRounds(t *testing.T, game string) room.Topic {
+	t.Helper()
+	topic, _ := roundsContent(t, game).topic("en", "", "", "game")
 	return topic
 }
 

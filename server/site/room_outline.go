@@ -33,15 +33,46 @@ func (b *roomViewBuilder) completeOutline(v *roomRequest, page *view) {
 	state := room.State{Questions: v.questions}
 	for _, q := range state.WholeQuestions() {
 		if v.scenes[v.topic].SameTopic(v.scenes[q.Scene]) && (l == nil || !l.IsRounds) {
-			x.Slides = slices.Insert(x.Slides, pollPosition(x.Slides, l, &q), pollRow(v.lang, l, &q))
+			row := pollRow(v.lang, l, &q)
+			if x.Lesson != nil {
+				row.Lead = x.Lesson.Premises[q.ID] + row.Lead // for its printed page
+			}
+			x.Slides = slices.Insert(x.Slides, pollPosition(x.Slides, l, &q), row)
 		}
 	}
-	if x.Demos != nil {
-		for _, name := range x.Demos.Offered {
-			x.Slides = slices.Insert(x.Slides, demoPosition(x.Slides), demoRows(page.phrases, name)...)
+	for _, rows := range b.content.demosOf(v, x.Demos) {
+		x.Slides = slices.Insert(x.Slides, demoPosition(x.Slides), rows...)
+	}
+	current := *v
+	current.questions = slices.DeleteFunc(slices.Clone(v.questions), func(q room.Question) bool { return b.content.isOutdated(v, &q) })
+	x.Changed = x.Changed || len(current.questions) < len(v.questions)
+	x.Steps = b.content.steps(&current, x.Slides)
+}
+
+// demosOf returns the rows of each demo that a lesson can include, starting with its own. menu is nil if
+// the server runs no demos. A demo that cannot run is listed only if it is ticked, so that the talk can say so.
+func (c *roomContent) demosOf(v *roomRequest, menu *demoMenu) (demos [][]roomSlide) {
+	l, ok := c.course.Lesson(v.lang, v.lesson())
+	if !ok {
+		return nil
+	}
+	names := slices.Clone(l.LiveDemos)
+	for _, demo := range livedemo.All {
+		if !slices.Contains(names, demo.Name) {
+			names = append(names, demo.Name)
 		}
 	}
-	x.Steps = b.content.steps(v, x.Slides)
+	for _, name := range names {
+		rows := demoRows(c.phrases[v.lang], name)
+		rows[0].Optional = menu == nil || !slices.Contains(menu.Offered, name)
+		if menu != nil && slices.Contains(menu.Items, demoItem{name, true}) {
+			demos = append(demos, rows)
+		} else if v.outlines[l.Slug][rows[0].Key] {
+			rows[0].Unavailable = true
+			demos = append(demos, rows[:1])
+		}
+	}
+	return demos
 }
 
 func pollRow(lang string, l *lesson.Lesson, q *room.Question) roomSlide {

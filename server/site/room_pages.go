@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"lockstep/server/internal/course/deck"
 	"lockstep/server/remote"
 	"lockstep/server/room"
 	"lockstep/server/rooms"
@@ -72,6 +73,10 @@ func (rp *roomPages) serveScreen(v *roomRequest) {
 func (rp *roomPages) serveShared(v *roomRequest, role string) {
 	host := rp.layout.rootURL(v.r)
 	key := strings.Join([]string{v.lang, "room", string(v.code), role, strconv.Itoa(v.topic), strconv.Itoa(v.index), strconv.Itoa(len(v.scenes)), host}, "/")
+	if v.slide != deck.TitleID { // every page reloads for a title, but seldom for another slide
+		v.slide = ""
+	}
+	key += v.slide
 	if v.demo != nil {
 		key += v.demo.ID
 	}

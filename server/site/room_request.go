@@ -27,6 +27,8 @@ type roomRequest struct {
 	topic     int    // index of the first scene of the current topic
 	roomLang  string // the language in which the room was opened
 	questions []room.Question
+	slide     string // the slide of text that covers the scene, as KEY or KEY@MARK
+	outlines  map[string]map[string]bool
 	demo      *room.Demo // nil unless the room shows one
 }
 
@@ -51,7 +53,7 @@ func (v *roomRequest) loadState() error {
 	return v.room.Inspect(v.r.Context(), func(state *room.Room, now time.Time) {
 		s := state.State(now)
 		v.scenes, v.index, v.topic, v.roomLang, v.questions = s.Scenes, s.Scene, s.Topic, s.Lang, s.Questions
-		v.demo = state.Demo()
+		v.demo, v.slide, v.outlines = state.Demo(), s.Slide, s.Outlines
 		if state.HasEnded() {
 			v.ended = state.Used()
 		}

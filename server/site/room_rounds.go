@@ -3,6 +3,7 @@ package site
 import (
 	"context"
 
+	"lockstep/server/internal/course/deck"
 	"lockstep/server/internal/course/rounds"
 	"lockstep/server/lesson"
 	"lockstep/server/room"
@@ -11,6 +12,7 @@ import (
 // roundsTopic presents a game. Challenges that share a page also share a scene, because the room's
 // run says which of them is being played. Each choice of a move is a question.
 func (c *roomContent) roundsTopic(game *rounds.Game) (topic room.Topic) {
+	topic.Slide = deck.TitleID
 	for _, page := range game.Pages() {
 		x := page[0]
 		scene := room.Scene{Slug: x.Run.Scenario, Lesson: x.Slug, Of: x.ID, Run: c.library.Link(&x.Run)}

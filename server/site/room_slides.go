@@ -23,6 +23,10 @@ type roomSlide struct {
 
 	Mark    string         // tells it from a slide that has its Key after an edit; see markOf
 	Printed *printedFigure // only on the owner's pages
+
+	Shown       bool // it is on screen as the page loads
+	Optional    bool // a demo that starts unticked
+	Unavailable bool // a demo that this server cannot run
 }
 
 // ScreenTitle returns the heading above the row's screen and its printed page.
@@ -62,10 +66,13 @@ const (
 // addSlides adds the slides of the topic v.topic to a room's page.
 func (c *roomContent) addSlides(v *roomRequest, page *view) {
 	x := page.Room
-	x.Topic, x.Slug = v.topic, v.lesson()
+	x.Topic, x.Slug, x.Slide = v.topic, v.lesson(), v.slide
 	x.Slides, x.Changed = c.slides(v, page.Root)
 	if l, ok := c.course.Lesson(v.lang, x.Slug); ok {
 		x.TopicTitle = l.Title
+	}
+	for i, s := range x.Slides {
+		x.Slides[i].Shown = s.IsText() && (v.slide == s.Key || v.slide == s.Key+"@"+s.Mark)
 	}
 	c.addLesson(v, page)
 }
@@ -106,6 +113,10 @@ func (c *roomContent) slides(v *roomRequest, root string) (list []roomSlide, cha
 	}
 	latest, latestUnfolded := v.topic, v.topic
 	slides, marks := c.deckOf(v)
+	if l, ok := c.course.Lesson(v.lang, v.lesson()); ok && l.IsRounds {
+		lede := template.HTML(template.HTMLEscapeString(l.Lede))
+		list = textSlides(deck.Slide{ID: deck.TitleID, Kind: deck.Title, Heading: l.Title, Pages: []template.HTML{lede}}, v.topic, root)
+	}
 	for _, s := range slides {
 		if !s.Folded {
 			latest = latestUnfolded

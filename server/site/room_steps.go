@@ -29,7 +29,6 @@ func (c *roomContent) steps(v *roomRequest, outline []roomSlide) []lecture.Step 
 var stepPhrases = map[lecture.Kind]string{
 	lecture.Close:  "room.desk.poll.close",
 	lecture.Reveal: "room.desk.poll.reveal",
-	lecture.Choice: "challenge.rounds.next",
 	lecture.Counts: "room.desk.poll.show",
 	lecture.Result: "room.next.solution",
 	lecture.Ending: "challenge.rounds.finish",
@@ -45,7 +44,7 @@ func (c *roomContent) stepsOf(v *roomRequest, s roomSlide) []lecture.Step {
 		return []lecture.Step{{Kind: lecture.Demo}}
 	case deck.Figure:
 		if l, x := c.challengeIn(v.lang, &v.scenes[s.Scene]); x != nil {
-			return roundSteps(v, rounds.Of(l), x)
+			return roundSteps(v, c.phrases[v.lang], rounds.Of(l), x)
 		}
 		if l, scene := c.sceneIn(v.lang, &v.scenes[s.Scene]); scene != nil && len(l.Slides.Figures[scene.ID].Steps) > 0 {
 			return l.Slides.Figures[scene.ID].Steps
@@ -56,13 +55,13 @@ func (c *roomContent) stepsOf(v *roomRequest, s roomSlide) []lecture.Step {
 }
 
 // roundSteps returns the steps of the challenges that share a page with first.
-func roundSteps(v *roomRequest, game *rounds.Game, first *lesson.Challenge) []lecture.Step {
+func roundSteps(v *roomRequest, say phrase.Catalog, game *rounds.Game, first *lesson.Challenge) []lecture.Step {
 	var list []lecture.Challenge
 	page, all := game.PageOf(first), game.Challenges()
-	for i, x := range page {
+	for _, x := range page {
 		name := x.Slug + "/" + x.ID
 		list = append(list, lecture.Challenge{
-			Name: name, Solution: x.Link, LeadsOn: i > 0 && page[i-1].Kind == lesson.ChallengeBreak && len(x.Cards) > 0,
+			Name: name, Solution: x.Link, Label: game.Label(say, x) + " · " + say.Say("challenge.kind."+x.Kind),
 			Voted: slices.ContainsFunc(v.questions, func(q room.Question) bool { return q.ID == name }),
 		})
 	}

@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/testing/coursetest"
 	"lockstep/server/internal/course/lecture"
 	"lockstep/server/lesson"
+	"lockstep/server/room"
 	"lockstep/server/runs"
 )
 
@@ -81,6 +82,28 @@ func TestASlideKeepsItsMarkWhenItMoves(t *testing.T) {
 	before, after := marks("> Please\n> wait.\n"), marks("> Hello.\n\nAnd:\n\n> Please wait.\n")
 	if slices.Contains(after, "") || after[1] != before[0] || after[0] == before[0] {
 		t.Errorf("the marks were %q, and are now %q", before, after)
+	}
+}
+
+func TestASlideKeepsALinksAddressForTheHandout(t *testing.T) {
+	s := newLessonRooms(t, "- [Redlock](https://redis.io/locks)\n- [Next](b)\n")
+	code, key := s.open(url.Values{"lesson": {"a"}})
+	page := readBody(t, s.do("GET", "/en/room/"+code+"/drive", nil, key))
+	if !strings.Contains(page, `<li>Redlock<span data-address="https://redis.io/locks"></span></li>`) || !strings.Contains(page, "<li>Next</li>") {
+		t.Error("the slide lacks the address of its external link, or has a link")
+	}
+}
+
+func TestATickedDemoIsAStepEvenIfItCannotRun(t *testing.T) {
+	c := roundsContent(t, ownRounds)
+	v := &roomRequest{lang: "en", scenes: []room.Scene{{Lesson: "game"}}, outlines: map[string]map[string]bool{"game": {"demo:failover": true}}}
+	for name, menu := range map[string]*demoMenu{"without --demos": nil, "without Redis": {Items: []demoItem{{"failover", false}}}} {
+		if demos := c.demosOf(v, menu); len(demos) != 1 || len(demos[0]) != 1 || !demos[0][0].Unavailable {
+			t.Errorf("%s: the demos' rows are %+v", name, demos)
+		}
+	}
+	if demos := c.demosOf(v, &demoMenu{Items: []demoItem{{"failover", true}, {"sandbox", true}}}); len(demos) != 2 || demos[0][0].Unavailable || !demos[1][0].Optional {
+		t.Errorf("with Redis, the demos' rows are %+v", demos)
 	}
 }
 

@@ -76,7 +76,7 @@ func transcript(t *testing.T, page string) string {
 	return lines.String()
 }
 
-// The browser tests check that the pages follow these transcripts.
+// A browser test checks that the pages follow two of these transcripts.
 func TestTranscripts(t *testing.T) {
 	s := newCourseRooms(t)
 	for _, slug := range []string{"locks-in-ten-minutes", "one-node-is-not-enough", "redlock-in-five-steps", "break-the-shop"} {

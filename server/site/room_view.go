@@ -30,6 +30,7 @@ type roomView struct {
 	Topic      int         // index of the first scene of the lesson or scenario that the room presents
 	Slides     []roomSlide // of that topic
 	Slug       string      // of its lesson or rounds; empty for a scenario
+	Slide      string      // the one that covers the scene as the page loads, if that is known
 	TopicTitle string
 	Changed    bool           // the lesson's figures are no longer those that the room has stored
 	Steps      []lecture.Step // only for the owner
@@ -77,6 +78,17 @@ type roomQuestion struct {
 type qrView struct {
 	Size int
 	Path string
+}
+
+// DemoLock returns the refusal that starting a demo would get for lack of the host's key, or "".
+func (r *roomView) DemoLock() string {
+	switch {
+	case !r.Demos.NeedsKey:
+		return ""
+	case r.Demos.ByTicket:
+		return "demo-ticket"
+	}
+	return "demo-key"
 }
 
 // OnRealRedis reports whether the room's live system runs on real servers, unlike a sandbox.

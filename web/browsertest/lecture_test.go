@@ -65,6 +65,7 @@ func TestLectureUnderOneCode(t *testing.T) {
 	columns, _, _ := strings.Cut(csv(instructor.tab, "results.csv"), "\n")
 	for range 2 {
 		choose("[data-room-do=scene]", "A pause before")
+		c.presenter.waitRoomText("heading", "A pause before") // Next on the title would fold Prepare
 		c.pressNextUntil(`document.body.hasAttribute("data-poll")`)
 		projector.waitRoomText("poll-join", "Join at")
 		viewer.wait(`document.querySelector(".poll-form .btn")?.checkVisibility()`)

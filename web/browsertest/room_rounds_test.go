@@ -22,8 +22,11 @@ func openHall(t *testing.T) hall {
 	b := open(t, f.address+"en/class", desktop)
 	address := eval[string](b, `fetch("room/open", {method: "POST", body: new URLSearchParams({lesson: "break-the-shop"})}).then((reply) => reply.url)`)
 	b.navigate(address)
+	h := hall{b, strings.TrimSuffix(address, "/drive")}
+	b.waitForText(".waiting-count", "0 have joined")
+	h.next("Round 1 of 4")
 	b.waitBallot("open")
-	return hall{b, strings.TrimSuffix(address, "/drive")}
+	return h
 }
 
 // join opens a phone, after running a script on it.
@@ -81,7 +84,7 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 		t.Error("the counts are public while the poll is open, or a vote has left the room")
 	}
 
-	// Page Up reopens the poll, and then withdraws it. Both keep the vote.
+	// Page Up reopens the poll, and then returns to the title. Both keep the vote.
 	h.next("show the counts")
 	presenter.waitForText(signOf("client:B")+" [data-vote=leader]", "1")
 	phone.waitForText(".ballot-status", "Voting has ended")
@@ -89,12 +92,16 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 	presenter.press(kb.PageUp)
 	presenter.waitForText("[data-room-part=upcoming]", "show the counts")
 	presenter.press(kb.PageUp)
-	h.next("Open the vote")
+	presenter.wait(`document.querySelector(".slide.waiting").checkVisibility() && !document.body.hasAttribute("data-poll")`)
+	h.next("open the vote")
 	h.play("Crash B", "missed")
 	phone.waitForText("[data-part=attempt-said]", "B held no lock")
 
 	// A phone that joins after the miss cannot vote for that move.
-	h.next("Try again")
+	if phone.visible(".score-verdict") {
+		t.Error("a phone has its verdict before the class has won")
+	}
+	h.next("Vote again")
 	phone.reload()
 	phone.waitMark(signOf("client:B")+" > ", "missed")
 	phone.tapOn(signOf("client:B"))
@@ -104,6 +111,9 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 	presenter.waitBallot("open")
 	presenter.clickOn(signOf("resource:stock"))
 	presenter.skipTo("solved")
+	phone.waitForText(".score-verdict", "You chose Crash B")
+	phone.waitForText("[data-part=attempt-headline]", "The class broke it")
+	h.next("Repair")
 	phone.waitForText(".ballot-status", "Tap a card")
 	phone.enterOn(currentMove(".repair-card"))
 	phone.waitMark(currentMove(".repair-card"), "mine")
@@ -111,12 +121,18 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 	phone.waitMark(currentMove(".repair-card.failed"), "missed")
 
 	// Without votes, the clicker shows the hint and plays the solution.
+	h.next("Vote again")
 	h.next("show a hint")
 	phone.waitForText(".ballot-hint", "slowest order")
 	h.next("Play the solution")
 	presenter.waitPhase("playing")
 	presenter.skipTo("solved")
 	phone.waitPhase("solved")
+	phone.reload()
+	phone.waitForText(".score-verdict", "The answer was Watchdog")
+	if score := eval[string](presenter, `fetch("score").then((reply) => reply.text())`); strings.Contains(score, `"vote"`) || !strings.Contains(score, `"voters":1`) {
+		t.Errorf("another browser's score has the phone's votes, or does not count them: %s", score)
+	}
 	if saved := eval[string](phone, `Object.keys(localStorage).filter((key) => key.includes(".challenge.")).join()`); saved != "" {
 		t.Errorf("the class's win became a learner's progress: %s", saved)
 	}
@@ -126,11 +142,24 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 	}
 }
 
+func TestPresentHasFewControlsAndFitsALaptop(t *testing.T) {
+	t.Parallel()
+	p := openHall(t).presenter
+	p.emulate(screen{width: 1366, height: 768})
+	const controls = `[...document.querySelectorAll("a, button, input, select, summary")].filter((e) => e.checkVisibility() && !e.closest(".stage")).length`
+	p.wait(controls + ` === 11 && [document.documentElement, document.querySelector(".room-side")].every((e) => e.scrollHeight <= e.clientHeight)`)
+	p.clickRoomAction("layout")
+	p.reload()
+	p.wait(followingJS + ` && document.querySelector("[data-room-do=start-over]").checkVisibility()`)
+}
+
 func TestAPhoneVotesBeforeItsViewerHasLoaded(t *testing.T) {
 	t.Parallel()
 	h := openHall(t)
 	eval[bool](h.presenter, `lockstepViewer.send("do", document.getElementById("stage"), "challenge", "break-the-shop/lose-the-key"), true`)
-	h.presenter.waitForText("#poll-ask", "Time a crash")
+	h.presenter.waitForText(".ballot-round", "Round 3 of 4")
+	h.next("Open the vote")
+	h.presenter.waitForText(".ballot-moments", "n1 is copying")
 
 	phone := h.join(t, delayViewerJS)
 	phone.tapOn(`.poll-form [data-move="2 node:n2"]`)

@@ -23,6 +23,7 @@ func openRoom(t testing.TB, f *frontend, page string) testRoom {
 	b.emulate(desktop)
 	b.waitNavigation(func() { eval[bool](b, `(document.querySelector("form.open-room").requestSubmit(), true)`) })
 	b.wait(followingJS)
+	eval[bool](b, `([1, 2].forEach(() => document.querySelector("[data-room-do=layout]").click()), true)`) // Prepare stays open once it has been chosen
 	eval[bool](b, `(document.querySelector(".slide:not([hidden])") && document.querySelector("[data-room-do=scene]").click(), true)`)
 	b.wait(`!document.querySelector(".slide:not([hidden])")`)
 	g := waitStage(b)

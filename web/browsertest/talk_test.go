@@ -25,21 +25,20 @@ func readTranscripts(t *testing.T, slugs ...string) (lines []string) {
 	return lines
 }
 
-// pictureLineJS says what a room's page shows, in the words of a transcript.
-const pictureLineJS = `(({ rounds, challenge, phase, mode, variant, step, captionTime }, slide, heading) =>
-	slide ? heading + ": slide " + slide.dataset.name
-	: mode === "playing" ? "playing"
-	: rounds !== undefined ? (phase === "finished" ? "The ending" : challenge + ": " + phase)
-	: variant ? heading + ": with its switch flipped"
-	: step ? heading + ": step " + step
-	: heading + ": at " + captionTime / 1e6 + " s"
+// pictureLinesJS says what a room's page shows, in the words of a transcript. A cure may be a microsecond past its stop.
+const pictureLinesJS = `(({ mode, variant, step, captionTime }, slide, heading) =>
+	slide ? [heading + ": slide " + slide.dataset.name]
+	: mode === "playing" ? []
+	: variant ? [heading + ": with its switch flipped"]
+	: step ? [heading + ": step " + step]
+	: [captionTime, captionTime - 1].map((time) => heading + ": at " + time / 1e6 + " s")
 )(document.getElementById("stage").dataset, document.querySelector(".room-stage > .slide:not([hidden])"), document.querySelector("[data-room-part=heading]").textContent)`
 
 // waitLine waits until the projector shows a line of a transcript, and the presenter can press again.
 func (c testRoom) waitLine(projector *tab, line string) {
 	projector.t.Helper()
 	projector.t.Log(line)
-	shows := fmt.Sprintf(`%s === %q`, pictureLineJS, line)
+	shows := fmt.Sprintf(`%s.includes(%q)`, pictureLinesJS, line)
 	offers := "next" // the button that is visible on the presenter's page
 	switch _, state, _ := strings.Cut(line, ": "); state {
 	case "open":
@@ -48,8 +47,6 @@ func (c testRoom) waitLine(projector *tab, line string) {
 		shows, offers = `true`, "poll-reveal"
 	case "revealed":
 		shows = `document.querySelector(".bars .right")?.checkVisibility()`
-	case "counted":
-		shows, offers = `document.body.dataset.ballot === "closed"`, "poll-hide"
 	}
 	projector.waitAcrossReloads(shows)
 	c.presenter.waitAcrossReloads(fmt.Sprintf(
@@ -64,35 +61,19 @@ func (c testRoom) followTranscript(lines []string) {
 	projector := open(p.t, c.frontend.address+"en/room/"+c.code+"/screen", still)
 	p.emulate(still)
 	p.waitForText("[data-room-part=outline-total]", fmt.Sprintf("Presses: %d ", len(lines)-1))
-	const voting = `document.body.dataset.ballot === "open"`
-	opensBallot := func(i int) bool { return i+1 < len(lines) && strings.HasSuffix(lines[i+1], ": counted") }
 	for i, line := range lines {
 		if i > 0 {
 			p.press(kb.PageDown)
 		}
-		if challenge, solved := strings.CutSuffix(line, ": solved"); solved {
-			const stage = `document.getElementById("stage")`
-			p.wait(fmt.Sprintf(`["playing", "solved"].includes(%s.dataset.phase) && %[1]s.dataset.challenge === %q`, stage, challenge))
-			eval[bool](p, `(lockstepViewer.send("do", `+stage+`, "result", ""), true)`) // skips the animation
-		}
 		c.waitLine(projector, line)
-		if opensBallot(i) {
-			p.wait(voting)
-		}
 		p.waitAcrossReloads(fmt.Sprintf(`document.querySelector("[data-room-part=pressed]").textContent === "%d/%d"`, i, len(lines)-1))
 	}
-	for i, line := range slices.Backward(lines[:len(lines)-1]) {
-		if strings.HasPrefix(line, "Poll ") || strings.HasSuffix(line, ": counted") {
+	for _, line := range slices.Backward(lines[:len(lines)-1]) {
+		if strings.HasPrefix(line, "Poll ") {
 			continue
 		}
 		p.press(kb.PageUp)
 		c.waitLine(projector, line)
-		if opensBallot(i) { // the next press withdraws it
-			p.wait(voting)
-			p.press(kb.PageUp)
-			p.wait(`!document.body.dataset.ballot`)
-			c.waitLine(projector, line)
-		}
 	}
 }
 
@@ -130,14 +111,6 @@ func TestTalkGoesOnWithoutAWrongSlide(t *testing.T) {
 	if !eval[bool](p, `document.querySelectorAll(".handout .qr").length === 1 && document.querySelector(".handout-page:first-child .qr") !== null`) {
 		t.Error("the room's code is not on the handout's first page alone")
 	}
-}
-
-func TestRoundsFollowTheirTranscript(t *testing.T) {
-	t.Parallel()
-	c := openRoom(t, serve(t), "en/lesson/locks-in-ten-minutes")
-	eval[bool](c.presenter.tab, `(f => (f.topic.value = "lesson=break-the-shop", f.requestSubmit(), true))(document.querySelector("[data-room-part=move]"))`)
-	c.presenter.waitAcrossReloads(`document.querySelector("[data-rounds][data-phase=waiting]") && ` + followingJS)
-	c.followTranscript(readTranscripts(t, "break-the-shop"))
 }
 
 func TestRoomFollowsItsSlidesThroughAnEdit(t *testing.T) {

@@ -1,62 +1,46 @@
-// The presenter's side of a ballot: it opens one for each choice in the rounds, gives the clicker
-// its presses, and ends it once a move has been played.
-import { currentBallot, currentChoice, fullName, isBallot, isCard, keyOf, movesOnStage, onStageChange, optionsOf, ranking, showsRoomRun } from "./ballot-state.js";
-import { setBallot } from "./clicker.js";
-import { find, say, stage } from "./dom.js";
+// The presenter's side of a ballot: it plays the chosen move, records a miss, and ends the ballot once
+// any move has been played.
+import { currentBallot, currentChoice, goalOf, isBallot, isCard, keyOf, movesOnStage, onStageChange, ranking, showsRoomRun } from "./ballot-state.js";
+import { stage } from "./dom.js";
+import { tell, until } from "./navigation.js";
+import { showsText } from "./outline.js";
 import { shareMiss } from "./playhead.js";
-import { step, tell } from "./position.js";
 import { inRoomScene } from "./scene.js";
 import { send } from "./socket.js";
-import { changed, onChange, report, state } from "./state.js";
+import { onChange, state } from "./state.js";
+import { ownPart } from "./talk.js";
 
 /** @typedef {import("./frames.js").Poll} Poll */
-/** @typedef {import("./ballot-state.js").Option} Option */
-/** @typedef {{label: string, run: () => unknown}} Move */
 
-// ---- Opening and ending the polls ----
+// ---- Ending the polls ----
 
-/** @type {Set<string>} The challenges for which the room has no question. The presenter plays those. */
-const withoutQuestion = new Set();
-
-/** The choice that this page last asked about. It does not ask again after Page Up has withdrawn the poll. */
-let asked = "";
 /** @type {{id: string, link: string, ending: boolean} | undefined} The current ballot, and the run that it is about. */
 let open;
 
 /**
- * The presenter's page and the projector may both send this. The room accepts the first.
- * @param {string} question
+ * Reports whether the lesson's moves are no longer the poll's options.
+ * @param {Poll} poll
  */
-async function ask(question) {
-  const refusal = await send({ do: "poll-ask", predict: question }).then(() => "", ({ message }) => message);
-  if (refusal === "no-question") withoutQuestion.add(question);
-  else if (refusal === "gone") asked = "";
-  else if (refusal && refusal !== "has-poll") report(refusal);
-  changed();
-}
+const isOutdated = ({ question }) => ownPart.steps.length > 0 && !ownPart.steps.some(({ poll }) => poll === question);
 
 /** @param {Poll} poll */
 function endIfOver(poll) {
   const link = state.room.run?.link ?? "";
   if (open?.id !== poll.id) open = { id: poll.id, link, ending: false };
+  if (link === goalOf(poll.question)?.dataset.run) open.link = link; // taking a move back is not a move
   const choice = showsRoomRun() && currentChoice();
-  const interrupted = Boolean(state.room.screen?.task);
-  if (open.ending || !(interrupted || link !== open.link || !("rounds" in stage.dataset) || (choice && choice !== poll.question))) return;
+  const interrupted = Boolean(state.room.screen?.task) || showsText();
+  const left = !("rounds" in stage.dataset) || (choice && choice !== poll.question);
+  if (open.ending || !(interrupted || link !== open.link || left || isOutdated(poll))) return;
   const ballot = Object.assign(open, { ending: true });
   send({ do: interrupted && poll.phase === "open" && poll.undoable ? "poll-undo" : "poll-end" }).catch(() => { ballot.ending = false; });
 }
 
 function keepPollInStep() {
-  const { poll, run, screen, ended } = state.room;
+  const { poll, ended } = state.room;
   if (!state.you.owner || state.status !== "open" || ended || state.exploring || !inRoomScene()) return;
   if (poll && isBallot(poll)) endIfOver(poll);
   else open = undefined;
-  if (!showsRoomRun()) return;
-  const question = currentChoice();
-  const choice = question && [question, run?.link, screen?.restarts].join(" ");
-  if (choice === asked || (poll && choice && (open?.ending || !currentBallot()))) return; // another poll has yet to end
-  asked = choice;
-  if (choice && !poll && !withoutQuestion.has(question)) ask(question);
 }
 
 // ---- Playing a move ----
@@ -64,35 +48,30 @@ function keepPollInStep() {
 /** @type {{challenge: string, key?: string} | undefined} The move whose result this page awaits. */
 let played;
 
-/** @param {Option} option */
-function goToMoment({ key }) {
-  const moments = find(`.goal[data-for="${CSS.escape(currentChoice())}"]`)?.dataset.moments?.trim().split(" ") ?? [];
+/** @param {string} key */
+function goToMoment(key) {
+  const moments = goalOf(currentChoice())?.dataset.moments?.trim().split(" ") ?? [];
   const index = key.split(" ")[0];
   if (index !== stage.dataset.moment && moments[Number(index)]) lockstepViewer.send("present", stage, Number(moments[Number(index)]), false);
 }
 
-/** @param {Option} option */
-function play(option) {
-  if (isCard(option)) return movesOnStage().get(option.key)?.click();
-  goToMoment(option);
-  played = { challenge: currentChoice(), key: option.key };
-  tell("tap", option.key.slice(option.key.indexOf(" ") + 1));
-}
-
 const playTimeoutMs = 5_000;
 
-/** @type {(() => void) | undefined} */
-let onPollEnded;
-
 /**
- * Resolves once the move has ended the poll, so that a quick second press cannot play it again.
- * @param {Option | undefined} option
+ * Resolves once the move is on the stage and has ended the poll, so that a quick second press cannot play it again.
+ * @param {string} key
  */
-const playAndWait = (option) => option && new Promise((resolve) => {
-  onPollEnded = () => resolve(undefined);
-  setTimeout(resolve, playTimeoutMs);
-  play(option);
-});
+export function play(key) {
+  const { shown } = stage.dataset;
+  if (isCard({ key })) {
+    movesOnStage().get(key)?.click();
+  } else {
+    goToMoment(key);
+    played = { challenge: currentChoice(), key };
+    tell("tap", key.slice(key.indexOf(" ") + 1));
+  }
+  return until(() => stage.dataset.shown !== shown && !state.room.poll, playTimeoutMs);
+}
 
 stage.addEventListener("lockstep-move", (event) => {
   const move = /** @type {CustomEvent<HTMLElement>} */ (event).detail;
@@ -119,50 +98,11 @@ function showLeader() {
   const poll = currentBallot();
   const leader = poll && poll.phase !== "open" && ranking(poll)?.[0];
   const round = leader ? `${poll.id} ${poll.round}` : "";
-  if (leader && round !== presented && state.you.owner && state.you.driver) queueMicrotask(() => goToMoment(leader));
+  if (leader && round !== presented && state.you.owner && state.you.driver) queueMicrotask(() => goToMoment(leader.key));
   presented = round;
 }
 
 onChange(() => {
   keepPollInStep();
   showLeader();
-  if (!state.room.poll) onPollEnded?.();
 });
-
-// ---- The clicker ----
-
-/** @param {Poll} poll */
-async function showCounts(poll) {
-  if (poll.phase === "open" && !await step({ do: "poll-close" })) return;
-  if (!state.room.poll?.shown) await step({ do: "poll-show", on: true });
-}
-
-/** Only the room knows which option is the solution. */
-async function playSolution() {
-  if (state.room.poll?.right === undefined) await step({ do: "poll-reveal", on: true });
-  const poll = currentBallot();
-  await playAndWait(poll && optionsOf(poll)[poll.right ?? -1]);
-}
-
-/** @returns {Move | undefined} */
-function next() {
-  const poll = currentBallot();
-  const question = currentChoice();
-  if (!poll) return question && !withoutQuestion.has(question) ? { label: say("room.ballot.next.ask"), run: () => ask(question) } : undefined;
-  const ranked = poll.phase !== "open" && ranking(poll);
-  if (!ranked) return { label: say(poll.answered > 0 || poll.round > 1 ? "room.ballot.next.count" : "room.ballot.next.hint"), run: () => showCounts(poll) };
-  const [leader] = ranked;
-  if (!leader) return { label: say("room.ballot.next.solution"), run: playSolution };
-  return { label: say("room.ballot.next.play", { move: fullName(leader) }), run: () => playAndWait(leader) };
-}
-
-/**
- * Reopens a closed ballot with its votes, and withdraws an open one.
- * @returns {Move | undefined}
- */
-function previous() {
-  const poll = currentBallot();
-  return poll && { label: "", run: () => step({ do: poll.undoable ? "poll-undo" : "poll-end" }) };
-}
-
-setBallot({ next, previous });

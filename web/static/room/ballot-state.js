@@ -2,6 +2,8 @@
 // the stage shows, the ballot's options and counts, and the moves that have missed.
 // See server/site/room_ballots.go.
 import { all, create, find, stage } from "./dom.js";
+import { showsText } from "./outline.js";
+import { rank } from "./ranking.js";
 import { state } from "./state.js";
 
 /** @typedef {import("./frames.js").Poll} Poll */
@@ -24,7 +26,7 @@ const parsed = new WeakMap();
 export function optionsOf(poll) {
   const options = parsed.get(poll.options) ?? poll.options.flatMap((text, index) => {
     const { content } = create("template", { innerHTML: text[document.documentElement.lang] ?? "" });
-    const key = content.firstElementChild?.getAttribute("data-move");
+    const key = text.move ?? content.firstElementChild?.getAttribute("data-move"); // an earlier release stored only the label
     const name = content.firstChild?.firstChild?.textContent?.trim() ?? "";
     return key ? [{ index, key, name, detail: content.querySelector("small")?.textContent?.slice(1, -1) ?? "" }] : [];
   });
@@ -39,12 +41,11 @@ export const isBallot = (poll) => Boolean(poll && optionsOf(poll).length > 0);
 export const showsRoomRun = () => stage.dataset.shown !== undefined && stage.dataset.shown === state.room.run?.link;
 
 /**
- * Returns the challenge whose signs or cards the stage offers, as SLUG/ID, or "". A repair's cards
- * already appear on the result of its break, and stay after a miss.
+ * Returns the challenge whose signs or cards the stage offers, as SLUG/ID, or "". Cards stay after a miss.
  */
 export function currentChoice() {
   const { rounds, challenge = "", phase } = stage.dataset;
-  if (rounds === undefined || state.exploring || state.room.ended || state.room.screen?.task) return "";
+  if (rounds === undefined || state.exploring || state.room.ended || state.room.screen?.task || showsText()) return "";
   if (phase === "waiting" || phase === "browsing") return challenge;
   const cards = find(`.moves:not([hidden]) > .repair-cards[data-in~="${phase}"] [data-card]`);
   return cards?.dataset.of ?? "";
@@ -65,10 +66,17 @@ export function movesOnStage() {
   return moves;
 }
 
+/** Returns the cards of the current choice. */
+export const cardsOnStage = () =>
+  [...movesOnStage()].filter(([key]) => isCard({ key })).map(([key, card]) => ({ key, name: card.querySelector("b")?.textContent ?? "" }));
+
+/** @param {string | undefined} challenge */
+export const goalOf = (challenge = "") => find(`.goal[data-for="${CSS.escape(challenge)}"]`);
+
 /** @param {Element} element a sign's target or a card */
 export const keyOf = (element) => [...movesOnStage()].find(([, move]) => move === element)?.[0];
 
-/** @param {Option} option */
+/** @param {{key: string}} option */
 export const isCard = ({ key }) => key.startsWith("card ");
 
 /** @type {(option: Option) => string} A tap's name includes its moment, if there are several. */
@@ -103,19 +111,8 @@ export function withMisses(fragment, added) {
 /** @type {(poll: Poll, index: number) => boolean} */
 export const hasMissed = (poll, index) => missesIn(poll.question).includes(optionsOf(poll)[index]?.key);
 
-/**
- * Returns the options that have votes, most popular first, or undefined while the counts are hidden.
- * Of equal options, the earlier one leads. If a second round has no votes, the first one counts.
- * @param {Poll} poll
- */
-export function ranking(poll) {
-  if (!poll.shown?.[poll.round]) return undefined;
-  const counts = Object.values(poll.shown).findLast((round) => round.some(Boolean)) ?? [];
-  return optionsOf(poll)
-    .map((option) => ({ ...option, votes: counts[option.index] }))
-    .filter(({ index, votes }) => votes > 0 && !hasMissed(poll, index))
-    .sort((a, b) => b.votes - a.votes);
-}
+/** @param {Poll} poll */
+export const ranking = (poll) => rank(poll, optionsOf(poll), missesIn(poll.question));
 
 /**
  * Calls a listener when the stage shows another run, phase or moment.

@@ -1,10 +1,11 @@
 // The rounds as a vote. A tap on a following phone is a vote, and the stage's text says how the
-// vote stands. ballot-presenter.js opens and closes the polls.
+// vote stands. press.js opens and closes the polls.
 import { drawMarks } from "./ballot-marks.js";
-import { currentBallot, fullName, hasMissed, isBallot, isCard, keyOf, missesIn, onStageChange, optionsOf, ranking, showsRoomRun } from "./ballot-state.js";
+import { currentBallot, fullName, goalOf, hasMissed, isBallot, isCard, keyOf, missesIn, onStageChange, optionsOf, ranking, showsRoomRun } from "./ballot-state.js";
 import { all, create, find, part, render, role, say, setText, show, stage } from "./dom.js";
 import { setBrowsing } from "./playhead.js";
 import { recordedChoice } from "./poll.js";
+import { isTie } from "./ranking.js";
 import { hasPicture } from "./rounds-picture.js";
 import { act, changed, onChange, state } from "./state.js";
 
@@ -21,8 +22,10 @@ const status = create("p", { className: "ballot-status", role: "status" });
 const turnout = create("p", { className: "ballot-turnout" });
 const progress = create("progress", { ariaHidden: "true" });
 const counts = create("ol", { className: "ballot-counts" });
+const moments = create("ol", { className: "ballot-moments" });
+const round = create("p", { className: "ballot-round" });
 const join = create("p", { className: "ballot-join" }, ...[...part("poll-join")?.childNodes ?? []].map((node) => node.cloneNode(true)));
-const panel = create("div", { className: "ballot", hidden: true }, ...role === "view" ? [status, hint] : [hint, status, turnout, progress, counts, join]);
+const panel = create("div", { className: "ballot", hidden: true }, ...role === "view" ? [status, hint] : [moments, hint, status, turnout, progress, counts, join]);
 
 /** Reports whether a tap on this page must not play its move. */
 const isFollowing = () => role !== "drive" && !state.you.driver && !state.exploring && !state.room.ended;
@@ -82,6 +85,7 @@ function voterStatus(poll) {
 function callToVote(poll) {
   if (poll.phase === "open") return say(poll.round > 1 ? "room.poll.again" : `room.ballot.call.${kindOf(poll)}`);
   const ranked = ranking(poll);
+  if (ranked && isTie(ranked)) return say("room.ballot.tie", { move: fullName(ranked[0]) });
   return ranked?.length ? "" : say(ranked ? "room.ballot.none" : "room.ballot.ended");
 }
 
@@ -113,6 +117,8 @@ function drawStanding(poll) {
   Object.assign(progress, { max: values.of || 1, value: values.n });
   for (const element of [turnout, progress]) show(element, !ranked || poll.phase === "open");
   show(join, poll.phase === "open");
+  const names = poll.phase === "open" && kindOf(poll) === "moments" ? [...new Set(optionsOf(poll).map(({ detail }) => detail))] : [];
+  render(moments, names, () => names.map((name) => create("li", {}, name)));
   const listed = kindOf(poll) === "card" ? [] : ranked ?? []; // the cards are a list already
   render(counts, listed, () => countRows(listed));
 }
@@ -128,6 +134,7 @@ function draw() {
   if (poll) Object.assign(dataset, { ballot: poll.phase === "open" ? "open" : "closed", ballotOf: kindOf(poll) });
   else if (isBallot(state.room.poll) && !state.exploring) dataset.ballot = "elsewhere";
   else delete dataset.ballot;
+  setText(round, goalOf(stage.dataset.challenge)?.dataset.round ?? "");
   show(panel, poll || reason);
   const source = poll && hintFor(poll);
   render(hint, source?.innerHTML, () => (source ? [Object.assign(create("span", { innerHTML: source.innerHTML }), source.lang && { lang: source.lang })] : []));
@@ -142,6 +149,7 @@ function draw() {
 
 if ("rounds" in stage.dataset) {
   find(".challenge-text")?.after(panel);
+  if (role !== "view") find(".goals")?.before(round);
   onChange(draw);
   onStageChange(changed); // the presenter's Next line depends on the stage too
   stage.addEventListener("lockstep-move", (event) => {

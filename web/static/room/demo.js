@@ -1,34 +1,55 @@
 // Live demos between a room's scenes. A demo has a different stage, so every page reloads when
 // one starts or ends. See server/site/room_demo.go.
 import { all, find, onAction, part, setPressed, show, stage } from "./dom.js";
-import { isChosen } from "./outline.js";
+import { idOf, isChosen, lesson } from "./outline.js";
 import { post } from "./socket.js";
 import { changed, hasEnded, onChange, onUpdate, reload, report, state } from "./state.js";
-import { recall, remember } from "./tab-memory.js";
+import { announce, onAnnouncement, recall, share } from "./tab-memory.js";
 import { talk } from "./talk.js";
 
-const { demo: shown = "", demoName = "" } = find("main.room")?.dataset ?? {};
+const { demo: shown = "", demoName = "", demoLock: servedLock } = find("main.room")?.dataset ?? {};
+
+export const shownDemo = demoName;
 
 /** The page shows a demo from which the room can return to its scenes. */
 export const inDemo = shown !== "";
 
-/** @param {string} name */
-const markTried = (name) => remember(`demo.${name}`, "yes");
+/** @param {string} row the ID of a demo's row */
+export const markTried = (row) => share(`tried.${row}`, "yes");
 
-/** @param {string} name */
-export const wasTried = (name) => recall(`demo.${name}`) !== "";
+/** @param {string} row */
+export const wasTried = (row) => recall(`tried.${row}`) !== "";
 
-/** Returns the name of the demo that the page shows, unless this tab has started it from the panel. */
+/** Returns the name of the demo that the page shows, unless it was started from the panel. */
 export const offeredDemo = () => (recall("from-panel") === demoName ? "" : demoName);
 
 /** The clicker asks a demo's prediction, unless the outline leaves it out. */
 export const asksPrediction = () =>
-  talk().flatMap(({ rows }) => rows).every((row) => row.dataset.kind !== "predict" || !inDemo || row.dataset.name !== demoName || isChosen(row));
+  !inDemo || talk().every(({ rows }) => {
+    const [demo, prediction] = rows.filter(({ dataset }) => dataset.name === demoName);
+    return !prediction || isChosen(prediction) || ("optional" in demo.dataset && !isChosen(demo));
+  });
 
 const notice = part("demo-starting");
 
 /** The clicker must wait, because its next step would end the demo before this page shows it. */
 export const isDemoStarting = () => notice?.hidden === false;
+
+/** The refusals for a browser that lacks the host's permission. A restarted server withdraws it. */
+const locks = ["demo-key", "demo-ticket"];
+
+let lock = servedLock ?? "";
+
+/** Returns why this browser may not start demos, or "". */
+export const demoLock = () => lock;
+
+async function checkLock() {
+  const refusal = await post("demo", { do: "check" });
+  if (refusal && !locks.includes(refusal)) return;
+  lock = refusal;
+  if (!lock && locks.includes(state.refusal)) report("");
+  changed();
+}
 
 /** @param {string} name */
 async function start(name) {
@@ -37,47 +58,71 @@ async function start(name) {
   const refusal = await post("demo", { do: "start", name });
   if (refusal) show(notice, false);
   else reload();
+  if (locks.includes(refusal)) lock = refusal;
+  report(refusal);
+  changed();
   return refusal;
 }
 
-export const stopDemo = async () => report(await post("demo", { do: "stop" }));
-
-/**
- * Starts one of the lesson's demos for the clicker. A presenter without the host's key skips it.
- * @param {string} name
- * @returns {Promise<boolean>} whether that used up the press
- */
-export async function startOfferedDemo(name) {
-  remember("from-panel", "");
-  const refusal = await start(name);
-  if (refusal === "demo-key") return false;
-  markTried(name);
+export async function stopDemo() {
+  const refusal = await post("demo", { do: "stop" });
   report(refusal);
-  return true;
+  return !refusal;
 }
 
-const keyForm = /** @type {HTMLFormElement | null} */ (part("demo-key"));
+/** Returns the row of the demo that a press could not start without the host's permission. */
+export const refusedDemo = () => recall("refused-demo");
 
-export const needsDemoKey = () => keyForm?.hidden === false;
+/**
+ * Starts one of the talk's demos for the clicker. After a failure, which it reports, the talk goes on without it.
+ * @param {HTMLElement} row
+ */
+export async function startOfferedDemo(row) {
+  share("from-panel", "");
+  const refusal = await start(row.dataset.name ?? "");
+  if (locks.includes(refusal)) share("refused-demo", idOf(row));
+  else if (refusal !== "gone") markTried(idOf(row));
+  return !refusal;
+}
+
+/** Returns the lesson in which the simulated shop stands in for a demo. */
+export const shopReturn = () => recall("shop-return");
+
+export async function openShop() {
+  share("shop-return", lesson);
+  const refusal = await post("move", { scene: "shop" });
+  report(refusal);
+  return !refusal;
+}
+
+/** Under lockstep teach, it only says how to get a ticket. */
+const keyForm = /** @type {HTMLFormElement | null} */ (part("demo-key"));
 
 keyForm?.addEventListener("submit", async (event) => {
   event.preventDefault();
   const refusal = await post("demo", { do: "key", key: String(new FormData(keyForm).get("key")) });
-  show(keyForm, refusal);
-  changed();
   report(refusal);
-  if (!refusal) find(".desk-demos [data-room-do=demo-start]:enabled")?.focus();
+  if (refusal) return;
+  lock = "";
+  changed();
+  announce("demo-key");
 });
 
 onAction("demo-stop", stopDemo);
 onAction("demo-start", async ({ name = "" }) => {
-  remember("from-panel", name);
-  const refusal = await start(name);
-  report(refusal);
-  if (refusal !== "demo-key") return;
-  show(keyForm, true); // a restarted server has a new key
-  keyForm?.querySelector("input")?.focus();
+  share("from-panel", name);
+  if (await start(name) === "demo-key") keyForm?.querySelector("input")?.focus();
 });
+
+if (servedLock !== undefined) {
+  let offline = false;
+  onChange(() => {
+    if (offline && state.status === "open") checkLock();
+    offline = state.status === "reconnecting" || state.status === "missing";
+  });
+  onAnnouncement((event) => event === "demo-key" && checkLock());
+  addEventListener("focus", () => lock === "demo-ticket" && checkLock()); // another tab may have used a ticket
+}
 
 /**
  * Remembers across a reload whether this tab lost its connection during a demo.
@@ -104,9 +149,9 @@ onUpdate(({ prev, room }) => {
 onChange(() => {
   const { room, status, exploring } = state;
   show(part("desk-demos"), !hasEnded());
+  show(keyForm, lock);
   for (const element of all("[data-room-do=demo-start]")) setPressed(element, element.dataset.name === demoName);
   const wanted = room.ended ? "" : room.screen?.demo ?? "";
-  if (inDemo && wanted === shown) markTried(demoName);
   if (inDemo && wanted === shown) swapInterrupted(status !== "open");
   if (status === "open" && wanted !== shown && (!exploring || stage.dataset.live)) reload();
 });

@@ -79,7 +79,7 @@ onChange(() => {
   setText(part("idle-text"), own?.minutesLeft ? say("room.idle", { n: own.minutesLeft }) : "");
   show(part("desk-ask"), open && !poll);
   show(part("desk-scenes"), open);
-  for (const element of [button("code"), button("end"), find(".beats")]) show(element, open);
+  for (const element of [button("code"), button("end"), button("layout"), find(".beats")]) show(element, open);
   drawPollButtons();
   drawHandover();
 });

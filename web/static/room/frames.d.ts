@@ -1,6 +1,6 @@
 // The JSON of a room's socket. See server/room/view.go and server/rooms/frame.go.
 
-/** HTML by language. A presenter's own question uses the empty key. */
+/** HTML by language. A presenter's own question uses the empty key. A ballot's option also has the key of its `move`. */
 export type Text = Record<string, string>;
 
 /** Votes per option, by round. */

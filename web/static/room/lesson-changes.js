@@ -1,8 +1,8 @@
 // Tells the presenter when a stored position or choice may not be the slide that it was.
 import { onAction, part, say, setText, show } from "./dom.js";
+import { enterSlide } from "./navigation.js";
 import { tick } from "./outline-editor.js";
 import { choice, currentSlide, nameOf, rowNamed } from "./outline.js";
-import { enterSlide } from "./position.js";
 import { changed, onChange, state } from "./state.js";
 import { recall, remember } from "./tab-memory.js";
 import { linkPrefix, ownPart, talk } from "./talk.js";

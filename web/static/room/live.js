@@ -1,8 +1,7 @@
 // The controls of a live room: a sandbox, a demo or a live session. The WebAssembly viewer
 // draws the picture and the events; this module draws the panel and the timeline.
-import { advancePoll, ask, hideResults, leaveDemo, setClicker, undoPoll } from "./clicker.js";
-import { asksPrediction, inDemo } from "./demo.js";
-import { find, say, setText, show, stage } from "./dom.js";
+import { asksPrediction, inDemo, offeredDemo } from "./demo.js";
+import { find, setText, show, stage } from "./dom.js";
 import { revealLog } from "./redis-log.js";
 import { onBinary, roomURL } from "./socket.js";
 import { changed, onChange, resync, state } from "./state.js";
@@ -131,34 +130,25 @@ function step(by) {
 /** The demo has moved on since its poll was open, and that cannot be undone. */
 let stepped = false;
 
-/**
- * Asks the prediction, performs the demo's steps, and reveals the answer once the picture shows it.
- * After the conclusion, it returns to the lesson. During an animation, it skips to its end instead.
- * @returns {import("./clicker.js").Move}
- */
-function next() {
-  const { poll } = state.room;
-  const { prediction, liveMode } = stage.dataset;
-  const label = say("room.next.step");
-  if (poll && (poll.phase === "open" || !poll.predict)) return advancePoll(poll);
-  if ("behind" in stage.dataset) return { label: say("room.next.skip"), run: () => seek(liveMode === "live" ? "live" : timeline.value) };
-  if (poll?.graded) return advancePoll(poll);
-  if (liveMode !== "live") {
-    const catchesUp = timeline.value === timeline.max || (liveMode === "rewound" && timeline.valueAsNumber + 1 === leftLiveAt);
-    return { label, run: () => element(catchesUp ? "return" : "forward").click() };
-  }
-  if (inDemo && shown.get("conclusion") && !element("next")) return leaveDemo();
-  if (prediction && state.room.here && !poll && asksPrediction() && !state.own?.asked?.includes(prediction)) return ask(prediction);
-  if (poll?.shown) return hideResults;
-  return { label: find("#live-next")?.textContent ?? "", run: () => find("#live-next")?.click() };
+/** @returns {import("./press-types.js").Live} */
+export function liveState() {
+  const { prediction, liveMode, behind } = stage.dataset;
+  return {
+    returns: inDemo,
+    demo: offeredDemo(),
+    behind: behind !== undefined,
+    rewound: liveMode !== "live",
+    catchesUp: timeline.value === timeline.max || (liveMode === "rewound" && timeline.valueAsNumber + 1 === leftLiveAt),
+    next: element("next")?.textContent ?? "",
+    concluded: Boolean(shown.get("conclusion")) && !element("next"),
+    prediction: asksPrediction() ? prediction : undefined,
+    stepped,
+  };
 }
 
-/** Undoes a poll's last press, or else looks back at the previous event. */
-async function previous() {
-  const { poll } = state.room;
-  const lookBack = () => element("back").click();
-  await (poll ? undoPoll(poll, poll.predict && stepped && lookBack) : lookBack());
-}
+/** @param {string} control a button's name, or "skip" for the end of the animation */
+export const operateLive = (control) =>
+  (control === "skip" ? seek(stage.dataset.liveMode === "live" ? "live" : timeline.value) : element(control)?.click());
 
 /**
  * Handles an event and shows any error.
@@ -197,7 +187,6 @@ if (stage.dataset.live) {
     new ResizeObserver(refit).observe(element("picture"));
   });
   new MutationObserver(drawConclusion).observe(stage, { attributeFilter: ["data-behind"] });
-  setClicker({ ready: () => true, next, previous });
 
   on(stage, "click", async ({ target }) => {
     const data = /** @type {Element} */ (target).closest("button")?.dataset;

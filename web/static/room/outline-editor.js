@@ -1,9 +1,8 @@
 // The presenter's outline: a checkbox that includes each row, a button that goes to it, and the lessons of the talk.
-import { ask, presses } from "./clicker.js";
-import { needsDemoKey } from "./demo.js";
+import { presses } from "./clicker.js";
 import { button, onAction, part, say, setPressed, setText, show, stage } from "./dom.js";
+import { enterSlide } from "./navigation.js";
 import { choice, choose, currentSlide, isChosen, isDefault, lesson, nameOf } from "./outline.js";
-import { enterSlide } from "./position.js";
 import { post } from "./socket.js";
 import { act, onChange, report, state } from "./state.js";
 import { fetchPart, linkIn, linkPrefix, ownPart, talk } from "./talk.js";
@@ -137,6 +136,12 @@ function drawLessons(parts) {
   if (proposed) proposed.selected = true;
 }
 
+/**
+ * Reports whether a row is the prediction of another lesson's demo, which is not ticked.
+ * @type {(rows: HTMLElement[], row: HTMLElement) => boolean}
+ */
+const isUnused = (rows, row) => rows.some((other) => needs(row, other) && "optional" in other.dataset && !isChosen(other));
+
 /** @param {Part} lessonPart */
 function drawRows(lessonPart) {
   const { screen, poll } = state.room;
@@ -145,6 +150,7 @@ function drawRows(lessonPart) {
   show(editor?.querySelector("[data-room-do=outline-remove]") ?? null, lessonPart !== ownPart);
   editor?.querySelectorAll("li > button").forEach((element, i) => {
     const { kind, key } = rows[i].dataset;
+    show(element.parentElement, !isUnused(rows, rows[i]));
     if (element.getAttribute("data-room-do") === "demo-start") return;
     const asks = kind === "predict" || kind === "quiz";
     setPressed(element, asks ? key === poll?.question : rows[i] === currentSlide() && !screen?.demo);
@@ -154,13 +160,13 @@ function drawRows(lessonPart) {
 
 function draw() {
   const parts = talk();
-  const chosen = parts.flatMap(({ rows }) => rows).filter((row) => isChosen(row));
+  const chosen = parts.flatMap(({ rows }) => rows.filter((row) => isChosen(row) && !isUnused(rows, row)));
   /** @param {string[]} kinds */
   const count = (...kinds) => chosen.filter(({ dataset }) => kinds.includes(dataset.kind ?? "")).length;
-  const demos = needsDemoKey() ? 0 : count("demo");
+  const demos = count("demo");
   drawLessons(parts);
   parts.forEach(drawRows);
-  const polls = count("quiz") + chosen.filter(({ dataset }) => dataset.kind === "predict" && (demos > 0 || !dataset.name)).length;
+  const polls = count("quiz", "predict") + parts.flatMap(({ steps }) => steps).filter(({ kind, row }) => kind === "counts" && isChosen(row)).length;
   setText(part("outline-total"), say(demos ? "room.outline.total.demos" : "room.outline.total", { presses: presses().total, polls, demos }));
   show(button("outline-saved"), state.room.screen && !choice() && hasSaved);
   for (const offered of part("desk-scenes")?.querySelectorAll(":scope > ol button") ?? []) {
@@ -181,15 +187,15 @@ function goToRow(data) {
 const tickAll = (wanted) => (/** @type {DOMStringMap} */ { slug }) => tick(talk().find((p) => p.slug === slug) ?? ownPart, wanted);
 
 if (list) onChange(draw);
-onAction("outline-all", tickAll(() => true));
+onAction("outline-all", tickAll((row) => !("optional" in row.dataset) || isChosen(row)));
 onAction("outline-none", tickAll(() => false));
 onAction("outline-reset", tickAll(isDefault));
 onAction("outline-remove", ({ slug }) => remove(slug));
 onAction("outline-saved", restore);
 onAction("slide", goToRow);
 onAction("scene", goToRow);
-onAction("quiz", ({ id }) => ask(id).run());
+onAction("quiz", ({ id }) => act({ do: "poll-ask", predict: id }));
 onAction("predict", ({ id, index }) => {
   if (index && (stage.dataset.live || index !== document.body.dataset.scene)) act({ do: "scene", index: Number(index) });
-  return ask(id).run();
+  return act({ do: "poll-ask", predict: id });
 });

@@ -17,6 +17,12 @@ export const lesson = ownList.dataset.slug ?? "";
 export const titleSlide = slides.find(({ dataset }) => dataset.kind === "title");
 
 /**
+ * Returns the ID of a row, which is unique in the talk.
+ * @param {HTMLElement} row
+ */
+export const idOf = ({ parentElement, dataset }) => `${parentElement?.dataset.slug} ${dataset.key}`;
+
+/**
  * Returns the name under which a room or a browser stores a row. Its mark is a digest of its content.
  * @param {HTMLElement} row
  */
@@ -42,10 +48,10 @@ const pending = new Map();
 export const choice = (slug = lesson) => pending.get(slug) ?? state.own?.outlines?.[slug] ?? (slug === lesson ? state.room.screen?.chosen : undefined);
 
 /**
- * "Going deeper" is left out, unless an earlier release has stored the setting that included it.
+ * Other lessons' demos are left out. So is "Going deeper", unless an earlier release has stored the setting that included it.
  * @param {HTMLElement} row
  */
-export const isDefault = ({ dataset }) => !("folded" in dataset) || Boolean(state.room.screen?.deeper);
+export const isDefault = ({ dataset }) => !("optional" in dataset) && (!("folded" in dataset) || Boolean(state.room.screen?.deeper));
 
 /** @type {WeakMap<Choice, Map<HTMLElement | undefined, boolean>>} */
 const ticksByChoice = new WeakMap();
@@ -75,9 +81,12 @@ export async function choose({ slug, rows: [first] }, chosen) {
   return stored;
 }
 
+/** The room's slide when the server built this page. It stands until the socket has connected. */
+const servedScreen = /** @type {import("./frames.js").Screen} */ ({ slide: find("main.room")?.dataset.slide });
+
 /** Returns the slide that this page shows, or undefined for a learner's run. The title stands in for one that is gone. */
 export function currentSlide() {
-  const screen = state.exploring ? undefined : state.room.screen;
+  const screen = state.exploring ? undefined : state.room.screen ?? servedScreen;
   const inScene = slides.filter(({ dataset }) => dataset.index === document.body.dataset.scene);
   const name = screen?.summary ? "~summary" : screen?.slide;
   const text = name ? rowNamed(slides, name) ?? titleSlide : undefined;

@@ -1,16 +1,26 @@
 // What the presenter always sees: a timer, what the next press does, and the slide's notes.
-import { nextLabel, presses } from "./clicker.js";
+import { showsRoomRun } from "./ballot-state.js";
+import { isPressing, presses, upcoming } from "./clicker.js";
 import { all, button, find, onAction, part, setText, show, stage } from "./dom.js";
+import { inRounds } from "./guide.js";
 import { currentSlide } from "./outline.js";
+import { isPresenting } from "./present.js";
 import { hasEnded, onChange, state } from "./state.js";
 import { recall, remember } from "./tab-memory.js";
 
-/** The timer starts when the lecture leaves its title. */
-function drawTimer() {
+/** The timer starts when the talk leaves its title. A look at a slide in Prepare does not count. */
+function drawTimer(reset = false) {
   if (!state.room.screen) return;
-  if (!recall("started") && currentSlide()?.dataset.kind !== "title") remember("started", String(Date.now()));
+  if (!recall("started") && (isPresenting() || reset) && currentSlide()?.dataset.kind !== "title") remember("started", String(Date.now()));
   const seconds = Math.max(0, Math.floor((Date.now() - Number(recall("started") || Infinity)) / 1000));
   setText(button("timer"), `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`);
+}
+
+/** On the way to a step, the room and the stage can disagree, so the count waits until they have arrived. */
+function drawCount() {
+  if (part("pressed")?.textContent && (isPressing() || (inRounds() && !showsRoomRun()))) return;
+  const { done, total } = presses();
+  setText(part("pressed"), done === undefined || total === 0 ? "" : `${done}/${total}`);
 }
 
 /** @type {HTMLElement | undefined} */
@@ -20,10 +30,12 @@ function draw() {
   const slide = currentSlide();
   show(part("prompter"), !hasEnded());
   drawTimer();
-  setText(part("upcoming"), nextLabel());
-  const { done, total } = presses();
-  setText(part("pressed"), done === undefined || total === 0 ? "" : `${done}/${total}`);
-  for (const notes of all(".slide-notes")) show(notes, notes.dataset.key === slide?.dataset.key);
+  const { words, isDemo } = upcoming();
+  setText(part("upcoming"), words);
+  if (!isPressing()) find(".present-tools")?.classList.toggle("needs-key", isDemo);
+  drawCount();
+  const key = inRounds() && !slide?.dataset.name ? stage.dataset.phase !== "finished" && stage.dataset.challenge : slide?.dataset.key;
+  for (const notes of all(".slide-notes")) show(notes, notes.dataset.key === key);
   show(find(".prompter .notes ol"), !slide?.dataset.name);
   if (slide !== drawnSlide) find(".prompter-notes")?.scrollTo(0, 0);
   drawnSlide = slide;
@@ -32,9 +44,9 @@ function draw() {
 if (part("prompter")) {
   onChange(draw);
   new MutationObserver(draw).observe(stage, { attributeFilter: ["data-mode", "data-caption-time", "data-variant", "data-last-beat", "data-caption-step", "data-phase", "data-shown", "data-behind", "data-live-mode"] });
-  setInterval(drawTimer, 1_000);
+  setInterval(() => drawTimer(), 1_000);
   onAction("timer", () => {
     remember("started", "");
-    drawTimer();
+    drawTimer(true);
   });
 }

@@ -19,10 +19,13 @@ export const onScene = (listener) => void listeners.push(listener);
 export const inRoomScene = () => !state.room.scene || String(state.room.scene.index) === document.body.dataset.scene;
 
 /** A page has the slides of only one lesson. */
-const inRoomTopic = () => String(state.room.scene?.topic ?? 0) === find("main.room")?.dataset.topic;
+export const inRoomTopic = () => String(state.room.scene?.topic ?? 0) === find("main.room")?.dataset.topic;
 
 /** Returns the template of the room's current scene, if the page has it. */
 export const sceneTemplate = () => /** @type {HTMLTemplateElement | null} */ (find(`template[data-scene="${state.room.scene?.index}"]`));
+
+/** Reports whether the room shows a learner's run, which is not part of its lesson. */
+export const inExtraScene = () => Boolean(sceneTemplate()?.hasAttribute("data-extra"));
 
 /** @param {HTMLTemplateElement} template */
 function replaceMarkup(template) {

@@ -2,7 +2,7 @@
 // text. See server/site/room_slides.go.
 import { all, button, find, part, role, setText, show, stage } from "./dom.js";
 import { currentSlide, isChosen, slides } from "./outline.js";
-import { onScene } from "./scene.js";
+import { inRoomTopic, onScene } from "./scene.js";
 import { onChange, state } from "./state.js";
 
 const minScale = 0.4;
@@ -42,12 +42,14 @@ function fitAll() {
 let drawn = "";
 
 function draw() {
+  if (state.room.scene && !state.exploring && !inRoomTopic()) return; // the last slide stays until the next lesson's page has loaded
   const current = currentSlide();
   const position = current ? slides.indexOf(current) : -1;
   const { name = "", kind, heading = find("#play-title")?.textContent ?? "" } = current?.dataset ?? {};
   const covered = find(".room-task:not([hidden])");
   document.body.toggleAttribute("data-covered", Boolean(name || covered));
   for (const slide of all(".room-stage > .slide")) show(slide, slide.dataset.name === name);
+  setText(part("joined"), String(state.room.here ?? "–"));
   setText(part("heading"), heading);
   setText(part("scene-heading"), heading);
   part("heading")?.classList.toggle("unneeded", Boolean(covered) || kind === "title");

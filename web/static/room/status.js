@@ -20,7 +20,7 @@ function drawStatus() {
   document.body.toggleAttribute("data-dark", Boolean(room.screen?.black));
   setText(part("standing"), statusText());
   setText(part("notice"), refusal && say(`room.refused.${refusal}`));
-  show(part("notice"), refusal);
+  show(part("notice"), refusal && !(refusal === "gone" && status !== "open")); // the status line says that already
   setText(part("here"), String(room.here ?? "–"));
   show(part("over"), room.ended && status !== "missing"); // the links work until the room is deleted
 }

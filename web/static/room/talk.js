@@ -9,7 +9,7 @@ import { changed, onChange, state } from "./state.js";
 /**
  * See lecture.Step. Here, row and question are elements of the outline.
  * @typedef {object} Step
- * @property {"slide" | "stop" | "redlock" | "switch" | "cure" | "free" | "demo" | "ask" | "close" | "reveal" | "choice" | "counts" | "result" | "ending"} kind
+ * @property {import("./press-types.js").Step["kind"]} kind
  * @property {HTMLElement} row
  * @property {HTMLElement} [question]
  * @property {string} label

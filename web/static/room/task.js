@@ -1,7 +1,8 @@
 // Exercises and challenges in a room. Viewers work in a frame, so they stay connected. The
 // server grades their attempts, and the owner's pages poll for the totals.
-import { inExtraScene, leaveExtraScene } from "./clicker.js";
 import { addPanel, create, find, onAction, part, render, role, say, setText, show, stage } from "./dom.js";
+import { leaveExtraScene } from "./navigation.js";
+import { inExtraScene } from "./scene.js";
 import { home, roomURL } from "./socket.js";
 import { act, hasEnded, onChange, state } from "./state.js";
 

@@ -3,22 +3,33 @@ import { all, onAction, part, show } from "./dom.js";
 import { addressOf, isChosen, slides } from "./outline.js";
 import { post } from "./socket.js";
 import { act, hasEnded, onChange, onUpdate, report } from "./state.js";
+import { share } from "./tab-memory.js";
 import { steps } from "./talk.js";
 
-/** @param {string} topic lesson=SLUG or scene=SLUG */
-const move = async (topic) => report(await post("move", topic));
+/**
+ * @param {string | Record<string, string>} topic lesson=SLUG or scene=SLUG
+ * @returns {Promise<boolean>} whether the room has moved
+ */
+export async function moveTo(topic) {
+  const refusal = await post("move", topic);
+  report(refusal);
+  return !refusal;
+}
 
 const form = /** @type {HTMLFormElement | null} */ (part("move"));
 form?.addEventListener("submit", (event) => {
   event.preventDefault();
-  move(String(new FormData(form).get("topic")));
+  moveTo(String(new FormData(form).get("topic")));
 });
-onAction("shop", () => move("scene=shop"));
+onAction("shop", () => {
+  share("shop-return", ""); // it stands in for no demo
+  return moveTo("scene=shop");
+});
 
 /** Tells the presenter that the lesson is over, and shows where to go on. */
 export function offerTopics() {
   show(part("last-slide"), true);
-  part("desk-topics")?.scrollIntoView({ block: "center" });
+  part("last-slide")?.scrollIntoView({ block: "center" });
 }
 
 onUpdate(({ room }) => room?.screen && show(part("last-slide"), false));

@@ -2,7 +2,7 @@
 //
 // The lesson compiler lists each figure's steps, and [Steps] joins them with the slides, polls, rounds
 // and demos of a room. The presenter's page leaves out the rows that are not chosen, and finds its
-// position in the list from the room's state; see web/static/room/position.js.
+// position in the list from the room's state; see position.js and press.js in web/static/room.
 package lecture
 
 import (
@@ -29,7 +29,7 @@ const (
 	Close  Kind = "close"  // its voting ends
 	Reveal Kind = "reveal" // its results and answer appear
 
-	Choice Kind = "choice" // a challenge of the rounds waits for a move
+	Choice Kind = "choice" // a challenge of the rounds waits for a move, and its vote opens
 	Counts Kind = "counts" // the class's votes on that move appear
 	Result Kind = "result" // the winning move plays
 	Ending Kind = "ending" // the rounds are over
@@ -61,8 +61,8 @@ type Row struct {
 }
 
 // Steps returns the steps of all rows, in order. A row's first step and a poll's opening are
-// announced with their row's label, and the others with label(step). It leaves out a prediction
-// that has no row, because the room cannot ask it.
+// announced with their row's label, and the others with label(step), unless they have their own.
+// It leaves out a prediction that has no row, because the room cannot ask it.
 func Steps(rows []Row, label func(Step) string) (steps []Step) {
 	for _, row := range rows {
 		for i, s := range row.Steps {
@@ -72,7 +72,7 @@ func Steps(rows []Row, label func(Step) string) (steps []Step) {
 				continue
 			case s.Kind == Ask:
 				s.Label = rows[question].Label
-			case i == 0:
+			case i == 0 && s.Label == "":
 				s.Label = row.Label
 			case s.Label == "":
 				s.Label = label(s)

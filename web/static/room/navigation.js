@@ -1,0 +1,141 @@
+// Makes the room show a step, and waits until it does.
+import { inDemo } from "./demo.js";
+import { stage } from "./dom.js";
+import { captionTime, inRounds, isVariant } from "./guide.js";
+import { addressOf, currentSlide, showsText, slides } from "./outline.js";
+import { locate, timeOf } from "./position.js";
+import { inExtraScene, inRoomScene, onScene } from "./scene.js";
+import { snapshot, viewerReady } from "./snapshot.js";
+import { act, onChange, state } from "./state.js";
+import { ownPart, steps } from "./talk.js";
+
+/** @typedef {import("./talk.js").Step} Step */
+
+const updateTimeoutMs = 1_000;
+const runTimeoutMs = 5_000;
+
+/** @type {Set<() => void>} */
+const waiting = new Set();
+const checkAll = () => waiting.forEach((check) => check());
+onChange(checkAll);
+new MutationObserver(checkAll).observe(stage, { attributes: true });
+
+/**
+ * @param {() => unknown} condition
+ * @returns {Promise<void>} resolves once it holds, or after the timeout
+ */
+export const until = (condition, timeoutMs = updateTimeoutMs) => new Promise((resolve) => {
+  const check = () => condition() && finish();
+  const timer = setTimeout(finish, timeoutMs);
+  function finish() {
+    waiting.delete(check);
+    clearTimeout(timer);
+    resolve();
+  }
+  waiting.add(check);
+  check();
+});
+
+function summary() {
+  const { scene, run, screen, poll } = state.room;
+  return JSON.stringify([scene?.index, run?.n, screen?.slide, poll?.id, poll?.phase, Boolean(poll?.shown), poll?.right]);
+}
+
+/**
+ * Sends a command and waits for its effect. The acknowledgement can arrive first, and a
+ * quick second press would then act on the previous poll.
+ * @param {import("./frames.js").Command} command
+ */
+export async function step(command) {
+  const before = summary();
+  if (!await act(command)) return false;
+  await until(() => summary() !== before);
+  return true;
+}
+
+/**
+ * Runs one of the viewer's commands.
+ * @param {string} name
+ */
+export const tell = (name, arg = "") => lockstepViewer.send("do", stage, name, arg);
+
+/**
+ * Returns the steps in which a row shows something, which are all but those of its polls.
+ * @param {HTMLElement | undefined} row
+ */
+const picturesOf = (row) => steps().filter((s) => s.row === row && !s.poll);
+
+export function position() {
+  const found = locate(...snapshot());
+  return found && { step: steps()[found.index], exact: found.exact };
+}
+
+/** The room returns to this scene from one that is not part of the lesson. */
+let lessonScene = Number((currentSlide() ?? slides[0])?.dataset.index);
+onScene(() => {
+  if (!inExtraScene()) lessonScene = Number(document.body.dataset.scene);
+});
+
+export const leaveExtraScene = async () => inExtraScene() && step({ do: "scene", index: lessonScene });
+
+/**
+ * Shows a slide. A figure starts at its first stop, unless it is to continue where it was left.
+ * @param {HTMLElement} row
+ */
+export const enterSlide = (row, rewind = true) => step({ do: "slide", ...addressOf(row), on: rewind && !row.dataset.name });
+
+/**
+ * @param {Step} to
+ * @param {boolean} animate
+ */
+async function moveFigure(to, animate) {
+  const from = position()?.step;
+  if (to.kind === "switch") return lockstepViewer.send("open-variant", stage, to.run ?? "", to.at);
+  if (to.kind === "cure") {
+    lockstepViewer.send("open-variant", stage, stage.dataset.run ?? "", timeOf(to));
+    await until(() => captionTime() >= 0 && viewerReady(), runTimeoutMs);
+    return lockstepViewer.send("present", stage, timeOf(to), false); // the run may end before that time
+  }
+  if (captionTime() < 0 && !(from?.kind === "redlock" && isVariant())) {
+    if (!await step({ do: "resume" })) return undefined;
+    await until(() => captionTime() >= 0 && viewerReady(), runTimeoutMs);
+  }
+  if (to.kind === "redlock") return tell(animate ? "play-step" : "show-step", String(to.number));
+  const arrived = position()?.step === to && position()?.exact && stage.dataset.mode !== "playing";
+  return arrived ? undefined : lockstepViewer.send("present", stage, to.at, animate);
+}
+
+/**
+ * @param {Step} to
+ * @param {boolean} animate
+ */
+function moveGame(to, animate) {
+  if (to.kind === "ending") return tell("finish");
+  if (to.kind === "choice") return tell("challenge", to.challenge);
+  if (stage.dataset.phase === "finished") return tell("finish", "undo");
+  if (position()?.step !== to) tell("card", `${to.run} ${to.challenge}`);
+  return animate ? undefined : tell("result");
+}
+
+/**
+ * Shows a step that is not a poll's or a demo's.
+ * @param {Step} to
+ * @param {boolean} animate
+ * @returns {Promise<boolean>} false if the room has refused
+ */
+export async function goTo(to, animate) {
+  const isThere = () => position()?.step === to && position()?.exact;
+  if (inDemo || to.row !== currentSlide()) {
+    const opens = to === picturesOf(to.row)[0];
+    if (!await enterSlide(to.row, opens && (animate || to.kind !== "free"))) return false;
+    // For another lesson or page of the rounds, the page reloads, and finds the figure where it was left.
+    if (!ownPart.rows.includes(to.row) || inDemo || (inRounds() && !inRoomScene()) || showsText() || to.kind === "free") return true;
+    if (!opens) await until(viewerReady, runTimeoutMs);
+    if (!opens && !isThere()) await (inRounds() ? moveGame : moveFigure)(to, false);
+  } else {
+    await (inRounds() ? moveGame : moveFigure)(to, animate);
+  }
+  const isPlayingTo = () => animate && to.kind === "result" && stage.dataset.phase === "playing";
+  await until(() => (inRounds() ? isThere() || isPlayingTo() : position()?.step === to), to.run || inRounds() ? runTimeoutMs : updateTimeoutMs);
+  return true;
+}

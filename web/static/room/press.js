@@ -1,0 +1,287 @@
+// Decides what Next and Previous do. The Next line shows the label, and clicker.js runs the commands.
+// The function is pure, so press.test.js can give whole talks without a browser.
+//
+// A "what if", a learner's run, the shop, a demo and a poll that is asked out of turn are detours, after
+// which the list of steps continues.
+import { isDone, isRevealed, locate } from "./position.js";
+import { isTie, rank } from "./ranking.js";
+
+/** @typedef {import("./press-types.js").Step} Step */
+/** @typedef {import("./press-types.js").Room} Room */
+/** @typedef {import("./press-types.js").Stage} Stage */
+/** @typedef {import("./press-types.js").Live} Live */
+/** @typedef {import("./press-types.js").Command} Command */
+/** @typedef {import("./press-types.js").Label} Label */
+/** @typedef {import("./press-types.js").Press} Press */
+/** @typedef {import("./frames.js").Poll} Poll */
+
+/**
+ * The arguments of a press, with the position that follows from them.
+ * @typedef {{steps: Step[], room: Room, stage: Stage, index: number, here?: Step, exact: boolean}} Talk
+ */
+
+/**
+ * Returns what a press does, or undefined if it does nothing now.
+ * @param {"next" | "previous"} direction
+ * @param {Step[]} steps those of every row, ticked or not
+ * @param {Room} room
+ * @param {Stage} stage
+ * @returns {Press | undefined}
+ */
+export function press(direction, steps, room, stage) {
+  if (room.task ? !room.poll : !stage.ready) return undefined;
+  const { index = -1, exact = false } = locate(steps, room, stage) ?? {};
+  const talk = { steps, room, stage, index, here: steps[index], exact };
+  if (direction === "next") return next(talk);
+  const commands = previous(talk);
+  return commands.length > 0 ? { commands } : undefined;
+}
+
+// ---- Next ----
+
+/** @type {(phrase: string, ...commands: Command[]) => Press} */
+const says = (phrase, ...commands) => ({ label: { phrase }, commands });
+
+/** @type {(phrase: string, values: Record<string, string | Label>, ...commands: Command[]) => Press} */
+const names = (phrase, values, ...commands) => ({ label: { phrase, values }, commands });
+
+/** @type {(command: Command, then: Press | undefined) => Press | undefined} */
+const preceded = (command, then) => then && { ...then, commands: [command, ...then.commands] };
+
+/** @type {(question: string | undefined) => Command} */
+const ask = (question) => ({ do: "poll-ask", predict: question });
+
+const nextBeat = says("room.next.step", { tell: "next" });
+
+/** The results cover the projector, so they go before the outcome plays. */
+const hideResults = says("room.desk.poll.hide", { do: "poll-show", on: false });
+
+/** @param {Talk} talk */
+function next(talk) {
+  const { room: { poll, ballot }, stage: { live } } = talk;
+  if (live) return nextInDemo(talk, live);
+  if (!poll) return forward(talk);
+  if (!ballot) return advancePoll(talk, poll);
+  if (isVoting(talk)) return advanceBallot(talk, poll, ballot);
+  // An earlier release opened a repair's vote on the result of its break.
+  const to = following(talk);
+  return to?.challenge === poll.question && isVoted(talk, to) ? forward(talk) : preceded({ do: "poll-end" }, forward(talk));
+}
+
+/**
+ * Goes on with the picture, or else to the next step.
+ * @param {Talk} talk
+ * @returns {Press | undefined}
+ */
+function forward(talk) {
+  const { here, exact, index, stage } = talk;
+  if (here?.kind === "slide") return leave(talk);
+  if (stage.shop?.returnTo && (stage.playing || stage.ended)) return says("room.resume", { lesson: stage.shop.returnTo });
+  if (stage.shop) return says("room.next.play", { tell: "play" });
+  if (!here) return stage.ended ? says("room.resume", { leave: "run" }) : nextBeat;
+  if (here.kind === "free") return stage.ended ? leave(talk) : nextBeat;
+  if (stage.rounds) return here.kind === "choice" ? nextInChoice(talk, here, stage.rounds) : leave(talk);
+  if (!exact && stage.whatIf) return stage.ended || stage.lastBeat ? says("room.resume", { do: "resume" }) : nextBeat;
+  return exact && stage.playing && !here.run ? says("room.next.skip", { goTo: index, animate: false }) : leave(talk);
+}
+
+/**
+ * Reports whether the talk includes a step. It includes the slide on screen even if that is not ticked.
+ * @type {(talk: Talk, step: Step) => boolean}
+ */
+const isIncluded = ({ here }, { row, skipped, unasked }) => (!skipped || row === here?.row) && !unasked;
+
+/**
+ * Returns the steps that are still to come. Only the current poll can be closed or revealed.
+ * @param {Talk} talk
+ */
+function ahead(talk) {
+  const { steps, index, room } = talk;
+  /** @param {Step} s */
+  const isPossible = ({ kind, poll }) => !poll || kind === "ask" || (kind !== "counts" && poll === room.poll?.question);
+  return steps.slice(index + 1).filter((s) => isIncluded(talk, s) && isPossible(s) && !isDone(s, room));
+}
+
+/**
+ * Returns the step after the current one and its poll.
+ * @param {Talk} talk
+ */
+const following = (talk) => talk.here && ahead(talk).find(({ kind, poll }) => !poll || kind === "ask");
+
+/**
+ * Goes to that step.
+ * @param {Talk} talk
+ * @returns {Press | undefined}
+ */
+function leave(talk) {
+  const { steps, room } = talk;
+  const to = following(talk);
+  if (!to) return room.incomplete ? undefined : says("room.next.end", { leave: "talk" });
+  const [label, arrive] = [{ text: to.label }, { goTo: steps.indexOf(to), animate: true }];
+  if (to.kind === "ask") return { label, commands: [ask(to.poll)] };
+  if (to.kind === "demo") return enterDemo(talk, to);
+  if (!isVoted(talk, to)) return { label, commands: [arrive] };
+  const isOpen = room.poll?.question === to.challenge;
+  return names("room.next.vote", { step: label }, arrive, ...isOpen ? [] : [ask(to.challenge)]);
+}
+
+// ---- Polls ----
+
+/**
+ * Ends the round, plays the outcome, reveals the results or closes the poll, whichever the list has next.
+ * A poll that is out of turn has no outcome to play.
+ * @param {Talk} talk
+ * @param {Poll} poll
+ * @returns {Press | undefined}
+ */
+function advancePoll(talk, poll) {
+  const { room, stage, here } = talk;
+  if (poll.phase === "open") return says("room.desk.poll.close", { do: "poll-close" });
+  const pending = stage.whatIf || stage.live ? [] : ahead(talk).filter(({ row }) => row === here?.row);
+  const untilReveal = pending.findIndex(({ kind }) => kind === "reveal");
+  if (untilReveal > 0 || (untilReveal === 0 && stage.playing)) return poll.shown ? hideResults : forward(talk);
+  if (!isRevealed(poll)) {
+    /** @type {(Command | false | undefined)[]} */
+    const commands = [poll.phase === "talk" && { do: "poll-close" }, !poll.shown && { do: "poll-show", on: true }, poll.graded && { do: "poll-reveal", on: true }];
+    return says(poll.graded ? "room.desk.poll.reveal" : "room.desk.poll.show", ...commands.flatMap((command) => command || []));
+  }
+  const continues = !stage.live && !room.task && (poll.predict || (poll.question && here && following(talk)?.row !== here.row));
+  return continues ? preceded({ do: "poll-end" }, forward(talk)) : says("room.desk.poll.end", { do: "poll-end" });
+}
+
+// ---- The rounds ----
+
+/** @type {(talk: Talk, step: Step | undefined) => boolean} Reports whether a step is a choice on which the class votes. */
+const isVoted = ({ steps }, step) => step?.kind === "choice" && steps.some(({ kind, poll }) => kind === "counts" && poll === step.challenge);
+
+/**
+ * Reports whether the room's poll is the vote on the choice that the stage shows.
+ * @param {Talk} talk
+ */
+const isVoting = (talk) => isVoted(talk, talk.here) && talk.here?.challenge === talk.room.poll?.question && talk.stage.rounds?.phase !== "playing";
+
+/**
+ * @param {Talk} talk
+ * @param {Poll} poll
+ * @param {import("./press-types.js").Move[]} ballot
+ */
+function advanceBallot(talk, poll, ballot) {
+  const ranked = poll.phase !== "open" && rank(poll, ballot, talk.room.misses);
+  if (!ranked) {
+    const label = poll.answered > 0 || poll.round > 1 ? "room.ballot.next.count" : "room.ballot.next.hint";
+    return says(label, ...poll.phase === "open" ? [{ do: "poll-close" }] : [], { do: "poll-show", on: true });
+  }
+  if (ranked.length === 0) return leave(talk); // plays the solution
+  return names(isTie(ranked) ? "room.ballot.next.tie" : "room.ballot.next.play", { move: ranked[0].name }, { play: ranked[0].key });
+}
+
+/**
+ * Continues a choice that has no vote in progress.
+ * @param {Talk} talk
+ * @param {Step} choice
+ * @param {NonNullable<Stage["rounds"]>} rounds
+ */
+function nextInChoice(talk, choice, { phase, tapped, cards }) {
+  if (phase === "playing") return says("room.next.result", { tell: "result" });
+  const undoTap = phase === "missed" && tapped ? [{ tell: "try-again" }] : [];
+  if (!isVoted(talk, choice)) return undoTap.length > 0 ? says("room.next.again", ...undoTap) : leave(talk);
+  const { misses } = talk.room;
+  const left = cards.filter(({ key }) => !misses.includes(key));
+  if (left.length === 1 && cards.length > 1) return names("room.ballot.next.last", { move: left[0].name }, { play: left[0].key });
+  return says(phase === "missed" ? "room.ballot.next.again" : "room.ballot.next.ask", ...undoTap, ask(choice.challenge));
+}
+
+// ---- Live demos ----
+
+/**
+ * Starts a demo, or says why it cannot. It is passed over only by a press that announces this.
+ * @param {Talk} talk
+ * @param {Step} demo
+ * @returns {Press | undefined}
+ */
+function enterDemo(talk, demo) {
+  const { steps, room } = talk;
+  const [step, values] = [steps.indexOf(demo), { demo: demo.label }];
+  if (demo.unavailable) return names("room.next.demo.shop", values, { demo: "shop", step });
+  if (!room.demoLock) return { label: { text: demo.label }, commands: [{ demo: "start", step }] };
+  const remedy = { phrase: `room.next.${room.demoLock}` };
+  if (room.refused !== demo.row) return names("room.next.demo.locked", { ...values, remedy }, { demo: "start", step });
+  const then = next({ ...talk, room: { ...room, poll: null, tried: [...room.tried, demo.row] } });
+  return then && names("room.next.demo.skip", { ...values, remedy }, { demo: "skip", step }, ...then.commands);
+}
+
+/**
+ * Asks the prediction, performs the demo's steps, and reveals the answer once the picture shows it.
+ * @param {Talk} talk
+ * @param {Live} live
+ */
+function nextInDemo(talk, live) {
+  const { poll, audience, asked } = talk.room;
+  if (poll && (poll.phase === "open" || !poll.predict)) return advancePoll(talk, poll);
+  if (live.behind) return says("room.next.skip", { live: "skip" });
+  if (poll?.graded) return advancePoll(talk, poll);
+  if (live.rewound) return says("room.next.step", { live: live.catchesUp ? "return" : "forward" });
+  if (live.returns && live.concluded) return leaveDemo(talk);
+  if (live.prediction && audience > 0 && !poll && !asked.includes(live.prediction)) return says("room.poll.predict", ask(live.prediction));
+  if (poll?.shown) return hideResults;
+  return live.next ? { label: { text: live.next }, commands: /** @type {Command[]} */ ([{ live: "next" }]) } : undefined;
+}
+
+/**
+ * After a demo that was started from the panel, or that ends the talk, the lesson returns where it was.
+ * @param {Talk} talk
+ * @returns {Press | undefined}
+ */
+function leaveDemo(talk) {
+  const to = following(talk);
+  if (!to) return talk.room.incomplete ? undefined : says("room.resume", { demo: "stop" });
+  const then = leave(talk);
+  return then && to.poll ? { ...then, commands: [...then.commands, { demo: "stop" }] } : then;
+}
+
+// ---- Previous ----
+
+/**
+ * @param {Talk} talk
+ * @returns {Command[]}
+ */
+function previous(talk) {
+  const { steps, index, here, room: { poll, ballot, misses }, stage: { live, whatIf } } = talk;
+  if (live) return poll ? undoPoll(poll, poll.predict && live.stepped ? [{ live: "back" }] : []) : [{ live: "back" }];
+  if (!poll) return back(talk);
+  if (!ballot) {
+    const question = steps.findIndex((s) => s.kind === "ask" && s.poll === poll.question && s.row === here?.row);
+    return undoPoll(poll, question >= 0 && (whatIf || index > question) ? back(talk) : []);
+  }
+  if (!isVoting(talk)) return [{ do: "poll-end" }, ...back(talk)];
+  const undo = { do: poll.undoable ? "poll-undo" : "poll-end" };
+  const openedWithChoice = poll.phase === "open" && misses.length === 0;
+  return [undo, ...openedWithChoice ? back({ ...talk, exact: true }) : []];
+}
+
+/**
+ * Undoes the last press of a poll. A poll that has given its answer away is closed instead of reopened.
+ * @param {Poll} poll
+ * @param {Command[]} rewind Steps back through the outcome, if the picture is past the question.
+ * @returns {Command[]}
+ */
+function undoPoll({ right, shown, phase, undoable }, rewind) {
+  const hide = [...right === undefined ? [] : [{ do: "poll-reveal", on: false }], ...shown ? [{ do: "poll-show", on: false }] : []];
+  if (hide.length > 0) return hide;
+  return rewind.length > 0 && phase !== "open" ? rewind : [{ do: undoable ? "poll-undo" : "poll-end" }];
+}
+
+/**
+ * Goes back in the picture, or else to the previous step that shows one.
+ * @param {Talk} talk
+ * @returns {Command[]}
+ */
+function back(talk) {
+  const { steps, index, here, exact, stage } = talk;
+  if (stage.shop?.returnTo) return [{ lesson: stage.shop.returnTo }];
+  if ((!here || here.kind === "free" || (!exact && stage.whatIf)) && !stage.atStart) return [{ tell: "back" }];
+  if (!here) return [{ leave: "run" }];
+  if (!exact) return stage.variant ? [{ do: "resume" }] : [{ goTo: index, animate: false }];
+  const to = steps.slice(0, index).findLastIndex((s) => isIncluded(talk, s) && !s.poll && s.kind !== "demo");
+  return to < 0 ? [] : [{ goTo: to, animate: false }];
+}

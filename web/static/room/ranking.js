@@ -1,0 +1,23 @@
+// Counts a ballot.
+
+/** @typedef {import("./frames.js").Poll} Poll */
+
+/**
+ * Returns the options that have votes, most popular first, or undefined while the counts are hidden.
+ * Of equal options, the earlier one leads. If a second round has no votes, the first one counts.
+ * @template {{key: string}} Option
+ * @param {Poll} poll
+ * @param {Option[]} options
+ * @param {string[]} misses the keys of the options that can no longer win
+ */
+export function rank(poll, options, misses) {
+  if (!poll.shown?.[poll.round]) return undefined;
+  const counts = Object.values(poll.shown).findLast((round) => round.some(Boolean)) ?? [];
+  return options
+    .map((option, index) => ({ ...option, votes: counts[index] }))
+    .filter(({ key, votes }) => votes > 0 && !misses.includes(key))
+    .sort((a, b) => b.votes - a.votes);
+}
+
+/** @param {{votes: number}[]} ranked */
+export const isTie = ([first, second]) => second !== undefined && second.votes === first.votes;

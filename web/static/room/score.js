@@ -1,0 +1,96 @@
+// The results of the class's votes in the rounds: a phone's verdict after each win, and the scores at the end.
+// See server/site/room_score.go.
+import { isBallot, showsRoomRun } from "./ballot-state.js";
+import { all, create, find, render, role, say, show, stage } from "./dom.js";
+import { roomURL } from "./socket.js";
+import { changed, onChange, state } from "./state.js";
+
+/**
+ * @typedef {object} Choice
+ * @property {string} challenge
+ * @property {string} [solution] once a vote on it has ended
+ * @property {string} [vote] this browser's first
+ * @property {boolean} [right]
+ * @property {boolean} [again] it has voted again since
+ * @typedef {{choices: Choice[], voters: number, average: number}} Score
+ */
+
+const retryMs = 3_000;
+const timeoutMs = 10_000;
+
+/** @type {Score | undefined} */
+let score;
+/** The win for which the score has been requested. */
+let requested = "";
+
+/** @param {string} win */
+async function fetchScore(win) {
+  [requested, score] = [win, undefined];
+  const reply = await fetch(roomURL("score"), { signal: AbortSignal.timeout(timeoutMs) }).then((r) => (r.ok ? r.json() : undefined)).catch(() => undefined);
+  if (!reply) await new Promise((resolve) => setTimeout(resolve, retryMs * (1 + Math.random())));
+  if (requested !== win) return;
+  [requested, score] = [reply ? win : "", reply];
+  changed();
+}
+
+/** @param {Choice} choice */
+function markOf({ vote, right }) {
+  const [name, symbol] = !vote ? ["none", "–"] : right ? ["right", "✓"] : ["wrong", "✕"];
+  return create("i", { className: `score-mark ${name}`, role: "img", ariaLabel: say(`room.score.mark.${name}`) }, symbol);
+}
+
+/** @param {Choice} choice */
+function verdictOn(choice) {
+  const { vote: move, solution, right, again } = choice;
+  const [title, reason] = right
+    ? [say("room.score.right"), say("room.score.chose.right", { move })]
+    : [say(again ? "room.score.chose.first" : "room.score.chose", { move }), say("room.score.wrong", { solution })];
+  return [markOf(choice), create("p", {}, create("b", {}, title), " ", reason)];
+}
+
+/** @param {Score} result */
+function totalOf({ choices, voters, average }) {
+  const of = choices.length;
+  if (role !== "view") return voters > 0 ? [create("p", { className: "score-average" }, say("room.score.average", { n: average.toFixed(1), of }))] : [];
+  if (!choices.some(({ vote }) => vote)) return [];
+  const n = choices.filter(({ right }) => right).length;
+  return [create("div", { className: "score-total" }, create("b", {}, say("room.score.total", { n, of })), create("p", {}, ...choices.map(markOf)))];
+}
+
+const verdict = create("div", { className: "score-verdict", role: "status", hidden: true });
+const total = find(".ending-score") ?? create("div", { className: "ending-score" });
+
+function draw() {
+  const { phase, challenge } = stage.dataset;
+  const isOver = !state.exploring && showsRoomRun() && !isBallot(state.room.poll);
+  const won = isOver && (phase === "finished" || (phase === "solved" && role === "view"));
+  const win = `${challenge} ${state.room.screen?.restarts ?? 0}`;
+  if (isBallot(state.room.poll)) requested = "";
+  if (won && win !== requested && state.status === "open") fetchScore(win);
+  const known = won && win === requested ? score : undefined;
+  const mine = phase === "solved" ? known?.choices.find((choice) => choice.challenge === challenge && choice.vote) : undefined;
+  show(verdict, mine);
+  verdict.classList.toggle("right", Boolean(mine?.right));
+  render(verdict, mine ?? null, () => (mine ? verdictOn(mine) : []));
+  render(total, known ?? null, () => (known ? totalOf(known) : []));
+}
+
+/** The viewer addresses a single player. While a page follows the room, the move was the class's. */
+function creditTheClass() {
+  if (state.exploring) return;
+  for (const { firstChild: text } of all(".attempt-answer > b, .tap-reply > b")) {
+    for (const outcome of ["won.break", "lost"]) {
+      const personal = say(`challenge.${outcome}`);
+      if (text instanceof Text && text.data.startsWith(personal)) text.data = say(`room.score.class.${outcome}`) + text.data.slice(personal.length);
+    }
+  }
+}
+
+const answer = find("[data-rounds] .attempt-answer");
+if (answer) {
+  find(".goals")?.append(verdict);
+  if (!total.isConnected) find(".rounds-ending .ending-words")?.prepend(total);
+  onChange(draw);
+  creditTheClass();
+  new MutationObserver(creditTheClass).observe(answer, { childList: true, subtree: true });
+}

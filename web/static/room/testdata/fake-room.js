@@ -1,0 +1,188 @@
+// A room and a stage for press.test.js. It follows the rules of server/room and wasm/stage, and throws
+// where they would refuse a command.
+import assert from "node:assert/strict";
+import { locate, progress, timeOf } from "../position.js";
+import { press } from "../press.js";
+
+export const slide = (row) => [{ kind: "slide", row, label: row }];
+export const quiz = (poll) => ["ask", "close", "reveal"].map((kind) => ({ kind, row: poll, poll, label: `Poll ${poll}` }));
+export const demo = (name, more) => [{ kind: "demo", row: `demo:${name}`, demo: name, label: name, ...more }];
+
+/** A number is a stop at that time, and "ask:ID" a step of a prediction. */
+export const figure = (row, ...parts) => parts.map((part) => {
+  if (typeof part === "number") return { kind: "stop", row, at: part, label: `${row} at ${part}` };
+  const [kind, poll] = part.split(":");
+  if (poll) return { kind, row, poll, label: `Predict ${poll}` };
+  return { kind, row, at: parts.findLast(Number.isFinite), run: kind === "switch" ? "flipped" : undefined, label: `${row} ${kind}` };
+});
+
+export const rounds = (...challenges) => [
+  ...challenges.flatMap((challenge) => [
+    { kind: "choice", row: "rounds", challenge, label: challenge },
+    { kind: "counts", row: "rounds", challenge, poll: challenge },
+    { kind: "result", row: "rounds", challenge, run: "solution", label: "Play the solution" },
+  ]),
+  { kind: "ending", row: "rounds", label: "Finish" },
+];
+
+/** Of a challenge's three moves, the last one wins. */
+const movesOf = (challenge) => ["A", "B", "C"].map((name, i) => ({ name, key: challenge.startsWith("break") ? `0 ${name}` : `card ${i}` }));
+
+function words(label) {
+  if (typeof label === "string") return label;
+  const values = Object.values(label.values ?? {}).map(words).join(", ");
+  return label.text ?? label.phrase.replace("room.", "") + (values && `(${values})`);
+}
+
+export class FakeRoom {
+  room = { misses: [], tried: [], audience: 3 };
+  stage = { ready: true, captionTime: 0, captionStep: 0 };
+  /** The last one is current, unless it has ended. */
+  polls = [];
+  finished = false;
+
+  constructor(steps) {
+    this.steps = steps;
+    this.show(steps[0], false);
+  }
+
+  get poll() {
+    return this.polls.at(-1)?.ended === false ? this.polls.at(-1) : null;
+  }
+
+  get args() {
+    const { poll, steps } = this;
+    const counts = [0, 1, 2].map((option) => poll?.votes.filter((vote) => vote === option).length);
+    const room = {
+      ...this.room,
+      poll: poll && { ...poll, answered: poll.votes.length, shown: poll.shown ? { 1: counts } : undefined },
+      ballot: poll && steps.some((s) => s.kind === "counts" && s.poll === poll.question) ? movesOf(poll.question) : undefined,
+      asked: this.polls.filter(({ withdrawn }) => !withdrawn).map(({ question }) => question),
+    };
+    return [steps, Object.freeze(room), Object.freeze({ ...this.stage })];
+  }
+
+  get here() {
+    return this.steps[locate(...this.args)?.index];
+  }
+
+  get count() {
+    return progress(...this.args);
+  }
+
+  /** Says what the hall sees. */
+  get screen() {
+    const { poll, stage: { live, shop, rounds: game, shown }, room: { row, time } } = this;
+    let picture = row;
+    if (live) picture = `live ${live.demo}, step ${live.steps}`;
+    else if (shop) picture = "shop";
+    else if (game && row === "rounds") picture = `${game.challenge} ${game.phase}`;
+    else if (this.here.kind !== "slide") picture = `${row} ${shown ?? `at ${time}`}`;
+    const standing = poll && (poll.right !== undefined ? "revealed" : poll.shown ? "counted" : poll.phase === "open" ? "open" : "closed");
+    return picture + (poll ? ` + ${poll.question} ${standing}` : "");
+  }
+
+  vote(...votes) {
+    if (this.poll?.phase === "open") this.poll.votes = votes;
+  }
+
+  /** Lets an animation end. The shop goes on playing. */
+  settle() {
+    const { rounds: game, live } = this.stage;
+    this.stage.playing &&= Boolean(this.stage.shop);
+    if (live) live.behind = false;
+    if (game?.phase !== "playing") return;
+    game.phase = this.move === movesOf(game.challenge)[2].key ? "solved" : "missed";
+    if (game.phase === "missed") this.room.misses.push(this.move);
+  }
+
+  /** Returns the words of the press, or undefined if it does nothing. */
+  press(direction) {
+    const result = press(direction, ...this.args);
+    result?.commands.every((command) => this.execute(command) !== false);
+    return result && words(result.label ?? "previous");
+  }
+
+  execute(command) {
+    if (command.do) return this.send(command);
+    if ("goTo" in command) return this.show(this.steps[command.goTo], command.animate);
+    if (command.play) return this.play(command.play);
+    if (command.demo) return this.runDemo(command.demo, this.steps[command.step]);
+    if (command.live) return this.operate(command.live);
+    if (command.lesson) [this.stage.shop, this.stage.playing, this.room.row] = [undefined, false, this.left];
+    else if (command.leave) this.finished = true;
+    else if (command.tell === "result") this.settle();
+    else if (command.tell === "play") this.stage.playing = true;
+    else if (command.tell === "try-again") Object.assign(this.stage.rounds, { phase: "waiting", tapped: false });
+    else assert.fail(`unknown command ${JSON.stringify(command)}`);
+    return true;
+  }
+
+  show(step, animate) {
+    const { room, stage } = this;
+    assert.ok(!step.poll && step.kind !== "demo", `cannot go to ${step.kind}`);
+    const moves = room.row === step.row;
+    Object.assign(room, { row: step.row, time: timeOf(step) });
+    Object.assign(stage, { live: undefined, playing: animate && moves && step.kind === "stop", shown: undefined, variant: false, captionTime: room.time });
+    if (step.kind === "switch") Object.assign(stage, { shown: step.run, variant: true, captionTime: -1 });
+    if (step.row !== "rounds") stage.rounds = undefined;
+    if (step.row !== "rounds" || step.challenge !== stage.rounds?.challenge) room.misses = [];
+    if (step.row !== "rounds") return;
+    const challenge = step.challenge ?? this.steps.findLast((s) => s.challenge).challenge;
+    const phase = { choice: "waiting", result: "solved", ending: "finished" }[step.kind];
+    stage.rounds = { challenge, phase, tapped: false, cards: movesOf(challenge).filter(({ key }) => key.startsWith("card")) };
+    if (step.kind === "result" && animate) this.play(movesOf(challenge)[2].key);
+  }
+
+  play(key) {
+    assert.ok(!this.room.misses.includes(key), `${key} has missed already`);
+    this.move = key;
+    Object.assign(this.stage.rounds, { phase: "playing", tapped: !key.startsWith("card") });
+    if (this.poll) this.poll.ended = true;
+  }
+
+  send({ do: name, predict: question, on }) {
+    const { poll } = this;
+    assert.equal(poll === null, name === "poll-ask", `the room refuses ${name}`);
+    if (name === "poll-ask") {
+      const i = this.polls.findIndex((p) => p.withdrawn && p.question === question);
+      const votes = i < 0 ? [] : this.polls.splice(i, 1)[0].votes;
+      const predict = question === "outcome" || this.steps.some((s) => s.kind === "ask" && s.poll === question && s.row !== question);
+      this.polls.push({ question, votes, predict, round: 1, phase: "open", graded: question !== "outcome", undoable: true, ended: false });
+    } else if (name === "poll-close") {
+      assert.notEqual(poll.phase, "closed");
+      poll.phase = poll.phase === "open" ? "talk" : "closed";
+    } else if (name === "poll-undo") {
+      assert.ok(poll.undoable);
+      Object.assign(poll, poll.phase === "open" ? { withdrawn: true, ended: true } : { phase: "open", shown: false });
+    } else {
+      Object.assign(poll, { "poll-show": { shown: on }, "poll-reveal": { right: on ? 2 : undefined, undoable: false }, "poll-end": { ended: true } }[name]);
+    }
+  }
+
+  runDemo(action, step) {
+    const { room, stage } = this;
+    if (action === "start" && room.demoLock) {
+      room.refused = step.row;
+      return false;
+    }
+    if (step) room.tried.push(step.row);
+    if (action === "stop") stage.live = undefined;
+    if (action === "shop") {
+      [this.left, room.row] = [room.row, undefined];
+      Object.assign(stage, { shop: { returnTo: "lesson" }, playing: false, live: undefined });
+    }
+    if (action === "start") stage.live = { returns: true, demo: step.demo, steps: 0, next: "Acquire", prediction: "outcome" };
+    return true;
+  }
+
+  /** A demo has two steps, of which the second answers its prediction. */
+  operate(control) {
+    const { live } = this.stage;
+    live.behind = control === "next";
+    if (control !== "next") return Object.assign(live, control === "back" && { rewound: true, catchesUp: true }, control === "return" && { rewound: false });
+    live.concluded = ++live.steps === 2;
+    Object.assign(live, { next: live.concluded ? "" : "Crash", stepped: Boolean(this.poll) });
+    return Object.assign(this.poll ?? {}, { graded: live.concluded, undoable: !live.concluded });
+  }
+}
