@@ -27,6 +27,8 @@ func (b *roomViewBuilder) completeOutline(v *roomRequest, page *view) {
 		if l, scene := b.content.sceneIn(v.lang, &v.scenes[s.Scene]); s.Kind == deck.Figure && scene != nil && v.demo == nil {
 			// A run that fails is reported when the room reaches it.
 			x.Slides[i].Printed, _ = b.printFigure(v.r.Context(), l, scene, page.phrases)
+		} else if s.Kind == deck.Figure && v.demo == nil {
+			x.Slides[i].Printed, _ = b.printEnding(v, page, &v.scenes[s.Scene])
 		}
 	}
 	l, _ := b.content.sceneIn(v.roomLang, &v.scenes[v.topic])

@@ -2,6 +2,10 @@ package site
 
 import (
 	"context"
+	"html"
+	"html/template"
+	"net/url"
+	"slices"
 
 	"lockstep/server/internal/course/deck"
 	"lockstep/server/internal/course/rounds"
@@ -30,6 +34,31 @@ func (c *roomContent) roundsTopic(game *rounds.Game) (topic room.Topic) {
 		topic.Scenes = append(topic.Scenes, scene)
 	}
 	return topic
+}
+
+// printEnding returns the handout's page for the rounds, or nil if scene is not their last.
+func (b *roomViewBuilder) printEnding(v *roomRequest, page *view, scene *room.Scene) (*printedFigure, error) {
+	l, x := b.content.challengeIn(v.lang, scene)
+	if x == nil {
+		return nil, nil
+	}
+	game := rounds.Of(l)
+	if pages := game.Pages(); !slices.Contains(pages[len(pages)-1], x) {
+		return nil, nil
+	}
+	ending, err := b.stage.endingView(v.r.Context(), page, game)
+	if err != nil {
+		return nil, err
+	}
+	printed := &printedFigure{Story: ending.Text}
+	if ending.Table != "" {
+		address := page.Root + v.lang + "/rounds/" + url.PathEscape(l.Slug) + "/table.svg"
+		printed.Picture = template.HTML(`<img src="` + html.EscapeString(address) + `" alt="` + html.EscapeString(page.Say("challenge.strips.table")) + `">`)
+	}
+	for _, story := range ending.Stories {
+		printed.Picture += story.Picture
+	}
+	return printed, nil
 }
 
 // puzzle returns a challenge as its page offers it.

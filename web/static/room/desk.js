@@ -1,6 +1,7 @@
 // The presenter's controls: projector settings, polls and handover.
 import { all, button, create, find, onAction, part, role, say, setPressed, setText, show } from "./dom.js";
 import { titleSlide } from "./outline.js";
+import { isPresenting } from "./present.js";
 import { act, changed, hasEnded, onChange, state } from "./state.js";
 
 /** @typedef {import("./frames.js").Screen} Screen */
@@ -38,7 +39,7 @@ function drawPollButtons() {
     next: true,
   };
   const playsFirst = poll?.predict && poll.phase !== "open" && poll.right === undefined;
-  const primary = playsFirst ? "next" : ["poll-close", "poll-show", "poll-reveal", "poll-end", "next"].find((name) => available[name]);
+  const primary = playsFirst || isPresenting() ? "next" : ["poll-close", "poll-show", "poll-reveal", "poll-end", "next"].find((name) => available[name]);
   for (const [name, visible] of Object.entries(available)) {
     show(button(name), visible);
     button(name)?.classList.toggle("btn-main", name === primary);

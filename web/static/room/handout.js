@@ -2,6 +2,7 @@
 import { all, create, find, onAction, role, say } from "./dom.js";
 import { isChosen } from "./outline.js";
 import { layOut } from "./slides.js";
+import { onChange } from "./state.js";
 import { talk } from "./talk.js";
 
 /** @typedef {import("./talk.js").Part} Part */
@@ -46,12 +47,23 @@ function build() {
   const pages = talk().filter(stillsOf).flatMap((lessonPart) => printedRows(lessonPart).flatMap((row) => pagesOf(lessonPart, row)));
   if (pages.length === 0) return;
   document.documentElement.dataset.handout = "";
-  document.body.append(create("div", { className: "handout" }, ...pages));
+  document.body.prepend(create("div", { className: "handout" }, ...pages)); // first, so that its pictures find their own ids
   const join = find(".handout .slide-join"); // only the current lesson's title has the room's code
   if (join) find('.handout [data-kind="title"]')?.append(join);
   all(".handout .slide").forEach(layOut);
 }
 
+/** @type {Map<string, HTMLImageElement>} Printing does not wait for an image, so each is loaded in advance. */
+const images = new Map();
+
+function loadImages() {
+  for (const image of talk().flatMap((lessonPart) => [...stillsOf(lessonPart)?.content.querySelectorAll(".printed-picture > img") ?? []])) {
+    const src = image.getAttribute("src") ?? "";
+    if (!images.has(src)) images.set(src, create("img", { src }));
+  }
+}
+
+if (role === "drive") onChange(loadImages);
 if (role !== "view") {
   addEventListener("beforeprint", build);
   addEventListener("afterprint", clear);

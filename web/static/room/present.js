@@ -17,7 +17,7 @@ export const isPresenting = () => recall(memory) === "present" && !hasEnded();
 /** Tells the presenter's page, which may be another window, that Next has been pressed. */
 export const foldPreparation = () => announce(currentSlide()?.dataset.kind === "title" ? "began" : "pressed");
 
-const movable = all("[data-slot]").flatMap((slot) => (slot.dataset.slot ?? "").split(", ").flatMap(all).map((element) => {
+const movable = all("[data-gathers]").flatMap((slot) => (slot.dataset.gathers ?? "").split(", ").flatMap(all).map((element) => {
   const home = document.createTextNode("");
   element.before(home);
   return { element, slot, home };
