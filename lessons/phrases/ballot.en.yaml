@@ -20,7 +20,6 @@ room.ballot.next.ask: "Open the vote"
 room.ballot.next.count: "End the vote and show the counts"
 room.ballot.next.hint: "End the vote and show a hint"
 room.ballot.next.play: "Play “{move}”"
-room.ballot.next.solution: "Play the solution"
 
 site.class.rounds: "Rounds"
 site.class.totals.rounds: "Passed in the rounds"

@@ -20,7 +20,6 @@ room.ballot.next.ask: "Buka undian"
 room.ballot.next.count: "Tamatkan undian dan tunjukkan kiraan"
 room.ballot.next.hint: "Tamatkan undian dan tunjukkan petunjuk"
 room.ballot.next.play: "Mainkan “{move}”"
-room.ballot.next.solution: "Mainkan penyelesaian"
 
 site.class.rounds: "Pusingan"
 site.class.totals.rounds: "Lulus dalam pusingan"

@@ -20,7 +20,6 @@ room.ballot.next.ask: "开始投票"
 room.ballot.next.count: "结束投票并显示票数"
 room.ballot.next.hint: "结束投票并显示提示"
 room.ballot.next.play: "执行“{move}”"
-room.ballot.next.solution: "演示答案"
 
 site.class.rounds: "回合"
 site.class.totals.rounds: "回合通过数"
