@@ -416,7 +416,7 @@ rate-limiting#boundary:
 rate-limiting#sliding-log:
   - "how do I build a sliding window with a sorted set"
 rate-limiting#cheaper:
-  - "how does a token bucket or leaky bucket work"
+  - "how does a token bucket work"
   - "allow short bursts"
 rate-limiting#remains:
   - "should the rate limiter fail open or closed when Redis is down"

@@ -403,7 +403,7 @@ rate-limiting#boundary:
 rate-limiting#sliding-log:
   - "用 ZSET 实现滑动窗口限流"
 rate-limiting#cheaper:
-  - "令牌桶和漏桶的原理"
+  - "令牌桶的原理"
   - "允许突发流量"
 rate-limiting#remains:
   - "Redis 挂了限流是放行还是拒绝"

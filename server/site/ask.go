@@ -1,7 +1,6 @@
 package site
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -19,7 +18,6 @@ import (
 	"lockstep/server/lesson"
 	"lockstep/server/mistake"
 	"lockstep/server/turns"
-	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
@@ -79,17 +77,14 @@ func (a *askAPI) answer(w http.ResponseWriter, r *http.Request, index func() *tu
 		return tutor.Answer{Title: say.Say("ask.error.long", "max", strconv.Itoa(tutor.MaxQuestion))}, http.StatusRequestEntityTooLarge
 	case err != nil:
 		return tutor.Answer{Title: say.Say("ask.error.request")}, http.StatusBadRequest
-	case !request.AsksWhy():
+	case !request.AsksForChain():
 		c, err := a.resolve(r.Context(), lang, request)
 		if err != nil { // the search works without the run
-			c = &tutor.Context{Lang: lang, Code: request.Code, Check: request.Check}
+			c = &tutor.Context{Lang: lang, Code: request.Code, Task: request.Task, Check: request.Check}
 		}
 		return index().Answer(request, c), http.StatusOK
 	}
 
-	// An explanation of causes ends at the current playback time, so it cannot reveal a
-	// prediction's answer.
-	request.Hidden = request.Hidden && request.Event == nil
 	c, err := a.resolve(r.Context(), lang, request)
 	program, failed := errors.AsType[*run.ProgramError](err)
 	_, invalid := errors.AsType[*scenario.InputError](err)
@@ -108,44 +103,28 @@ func (a *askAPI) answer(w http.ResponseWriter, r *http.Request, index func() *tu
 
 // resolve finds the lesson section, run and event that a request refers to.
 func (a *askAPI) resolve(ctx context.Context, lang string, request tutor.Request) (*tutor.Context, error) {
-	c := &tutor.Context{Lang: lang, Code: request.Code, Check: request.Check}
-	if l, ok := a.course.Lesson(lang, request.Lesson); ok {
-		section := tutor.FindSection(l, request.Section)
-		c.LessonTitle, c.SectionTitle, c.SectionText = l.Title, section.Title, section.Text(request.Answered)
-	}
-	if request.Run == "" || request.Hidden {
-		return c, nil
-	}
-	linked, err := run.Parse(request.Run)
-	if err != nil {
-		return nil, err
-	}
-	c.Run = a.library.Pin(linked)
-	c.Code = cmp.Or(c.Code, c.Run.Program())
-	played, err := a.runs.Trace(ctx, a.library.Link(c.Run))
-	if err != nil {
-		return nil, err
-	}
-	c.Events = because.Pointers(played.Events)
-	if c.Selected, err = request.Select(c.Events); err != nil {
-		return nil, err
-	}
-	return c, nil
+	l, _ := a.course.Lesson(lang, request.Lesson)
+	return tutor.Resolver{Lang: lang, Phrases: a.phrases[lang], Library: a.library, Runs: a.runs}.Resolve(ctx, request, l)
 }
 
-// HasAsk reports whether the page has the "Ask" panel. Room pages do not, because it would
-// reveal the answers to their polls.
+// HasAsk reports whether the page has the "Ask" panel. In a room, only a viewer has it. The page
+// offers it while they explore and no poll is open, because it would reveal the answer.
 func (v *view) HasAsk() bool {
+	if v.Room != nil {
+		return v.Room.Role == "view" && v.Room.Live == nil
+	}
 	switch v.Main {
 	case "course", "lesson", "play", "matrix", "libraries", "cheat-sheet", "before-you-ship", "glossary":
-		return v.Room == nil
+		return true
 	}
-	return v.Room == nil && v.Editor != nil
+	return v.Editor != nil
 }
 
 // AskPlace returns the lesson that the page belongs to, as SLUG or SLUG/BLOCK.
 func (v *view) AskPlace() string {
 	switch {
+	case v.Room != nil:
+		return v.Room.Slug
 	case v.Lesson != nil:
 		return v.Lesson.Slug
 	case v.Editor != nil && v.Editor.Lesson != nil:

@@ -110,7 +110,7 @@ func TestAskSearchesBelowAPathPrefix(t *testing.T) {
 	b.clickOn("#ask-hint")
 	b.wait(`document.querySelector("#ask-hints p").textContent === document.querySelector(".hint-asked[open] > p").textContent`)
 	b.submitQuestion("给点提示")
-	b.wait(`document.querySelector("#ask-status b").textContent === document.querySelector("[data-part=attempt-said]").textContent`)
+	b.wait(`new Set(["#ask-status b", ".goal:not([hidden]) h2"].map(s => document.querySelector(s).textContent.replace(/\s/g, ""))).size === 1`)
 	for _, composing := range []string{"isComposing: true", "keyCode: 229"} {
 		if eval[bool](b, `document.activeElement.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter", bubbles: true, cancelable: true, `+composing+`}))`) {
 			t.Errorf("Enter with %s would submit the question", composing)

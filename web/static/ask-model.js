@@ -1,10 +1,11 @@
-// The language model's part of the Ask panel. It offers a hint below each built-in answer and
-// sends nothing until the learner accepts. Model output only ever becomes text nodes.
+// The language model's part of the Ask panel. With each built-in answer it offers its own, or a hint
+// while a task is open, and sends nothing until the learner accepts.
+// Model output only ever becomes text nodes.
 
 /**
  * @typedef {{invalid?: string, changes: string[], before: string, after: string, why?: string, outcome: string, url: string}} Experiment
  * @typedef {{reset?: boolean, text?: string, experiment?: Experiment, result?: string, notice?: string}} ModelEvent
- * @typedef {{request: {question?: string}, slot: HTMLElement, signal: AbortSignal}} Question
+ * @typedef {{request: {question?: string, hidden?: boolean, task?: {kind: string, open: boolean}}, slot: HTMLElement, signal: AbortSignal}} Question
  */
 
 const maxTurns = 3;
@@ -131,14 +132,18 @@ function offer({ request, slot, signal }) {
   const box = clone(".model");
   const button = find(box, "button");
   const status = find(box, ".model-status");
+  const hints = Boolean(request.task?.open);
+  const firstLabel = hints ? page.hint : page.answer;
+  button.textContent = firstLabel;
   let solution = false;
   /** @type {AbortController | undefined} */
   let inFlight;
 
   async function ask() {
+    const isHint = hints && !solution;
     const reply = clone(".model-reply");
     const group = element("div", reply);
-    find(reply, "b").append(solution ? page.solutionLabel : page.hintLabel);
+    find(reply, "b").append(isHint ? page.hintLabel : page.solutionLabel);
     group.ariaBusy = "true"; // screen readers wait for the whole answer
     find(box, ".model-replies").append(group);
     status.textContent = page.waiting;
@@ -155,27 +160,28 @@ function offer({ request, slot, signal }) {
         outcome = `\n(Simulator: ${experiment.invalid ?? `${experiment.changes.join("; ")}: ${experiment.after}`})`;
       } else {
         text = (event.reset ? "" : text) + (event.text ?? "");
-        find(reply, ".model-text").replaceChildren(...renderText(text, !solution));
+        find(reply, ".model-text").replaceChildren(...renderText(text, isHint));
       }
     });
     inFlight = undefined;
     group.ariaBusy = null;
 
+    const isLast = !isHint || (request.task?.kind === "prediction" && Boolean(request.hidden)); // only the scene tells its ending
     const cut = result === "cut";
     const answered = result === "ok" || cut || (result === "cancelled" && text !== "");
     if (cut) find(reply, ".model-text").append(element("p", element("em", notice ?? ""))); // the next request clears the status
-    status.textContent = (cut ? undefined : notice) ?? (solution ? page.followUp : "");
+    status.textContent = (cut ? undefined : notice) ?? (isLast ? page.followUp : "");
     if (answered) {
       turns = [...turns, { question: request.question ?? "", answer: (text + outcome).slice(0, maxTurnLength) }].slice(-maxTurns);
       if (document.activeElement === button) reply.focus({ preventScroll: true });
-      button.hidden = solution;
+      button.hidden = isLast;
       find(box, "#model-sends").hidden = true;
       solution = true;
     } else {
       group.remove(); // half an explanation can mislead
     }
     if (box.contains(document.activeElement)) (answered ? group : button).scrollIntoView({ block: "nearest" });
-    button.textContent = solution ? page.solution : page.hint;
+    button.textContent = solution ? page.solution : firstLabel;
   }
 
   button.onclick = ({ detail: clicks }) => {

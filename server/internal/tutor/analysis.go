@@ -1,6 +1,7 @@
 package tutor
 
 import (
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,6 +18,9 @@ var wordPattern = regexp.MustCompile(`\p{Han}+|(?:[^\P{L}\p{Han}]|[\p{N}\p{M}])+
 // split folds case and width, and returns the words of text.
 func split(text string) []string {
 	text = strings.ToLower(norm.NFKC.String(text))
+	if strings.Contains(text, "buat") {
+		text = malayFiller.ReplaceAllString(text, "apa")
+	}
 	return wordPattern.FindAllString(strings.ReplaceAll(text, "re-entr", "reentr"), -1)
 }
 
@@ -74,13 +78,14 @@ func (a analyzer) terms(text string) []string {
 	return terms
 }
 
-// keywords returns the words of a question that carry its meaning.
-func keywords(question string, known func(word string) bool) []string {
-	words := slices.DeleteFunc(compounds(question), func(word string) bool { return !known(word) })
+// keywords returns the words of a question that carry its meaning. uses counts the documents that
+// have a word.
+func keywords(question string, uses func(word string) int) []string {
+	words := slices.DeleteFunc(compounds(question), func(word string) bool { return uses(word) == 0 })
 	for _, word := range split(question) {
 		if isChinese(word) {
-			for _, part := range chineseFiller.Split(word, -1) {
-				words = append(words, segment([]rune(part), known)...)
+			for _, part := range chineseFiller.Split(strings.ReplaceAll(word, "分布式", "分布的"), -1) {
+				words = append(words, segment([]rune(part), uses)...)
 			}
 		} else if !isStopWord(word) {
 			words = append(words, word)
@@ -89,21 +94,30 @@ func keywords(question string, known func(word string) bool) []string {
 	return words
 }
 
-// segment splits Chinese text without a dictionary. It keeps the pairs of characters that
-// the course uses. What is left over becomes unknown pairs and single characters.
-func segment(text []rune, known func(word string) bool) []string {
-	var words []string
-	used := make([]bool, len(text))
-	for i := range len(text) - 1 {
-		if pair := string(text[i : i+2]); known(pair) && strings.Trim(pair, chineseParticles) != "" {
-			words, used[i], used[i+1] = append(words, pair), true, true
+func hasKeywords(text string) bool { return len(keywords(text, func(string) int { return 0 })) > 0 }
+
+// segment splits Chinese text without a dictionary, into the pairs of characters that the course
+// uses most. They do not overlap, or a long word would count several times, and so would the
+// chance pair across two words. What is left over becomes unknown pairs and single characters.
+func segment(text []rune, uses func(word string) int) []string {
+	best, paired := make([]float64, len(text)+2), make([]bool, len(text)) // for the text from each position on
+	for i := len(text) - 2; i >= 0; i-- {
+		best[i] = best[i+1]
+		if pair := string(text[i : i+2]); strings.Trim(pair, chineseParticles) != "" {
+			if gain := math.Log1p(float64(uses(pair))); gain > 0 && gain+best[i+2] >= best[i] {
+				best[i], paired[i] = gain+best[i+2], true
+			}
 		}
 	}
-	free := func(i int) bool { return i < len(text) && !used[i] && !strings.ContainsRune(chineseParticles, text[i]) }
-	for i := range text {
+	var words []string
+	free := func(i int) bool {
+		return i < len(text) && !paired[i] && !strings.ContainsRune(chineseParticles, text[i])
+	}
+	for i := 0; i < len(text); i++ {
 		switch {
-		case free(i) && free(i+1):
-			words, used[i+1] = append(words, string(text[i:i+2])), true
+		case paired[i], free(i) && free(i+1):
+			words = append(words, string(text[i:i+2]))
+			i++
 		case free(i):
 			words = append(words, string(text[i]))
 		}

@@ -1,6 +1,7 @@
 package tutor
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -15,41 +16,48 @@ const (
 	maxHitsOnFailure = 2
 )
 
-// Answer replies to a typed question. If the screen shows a failure, the answer starts with its
-// cause, unless the question is about the picture's symbols. The search results follow.
+// Answer replies to a typed question. It starts with the cause of a failure on screen, and the search
+// results follow. A question that names no topic is about the screen, and gets no search results.
 func (x *Index) Answer(r Request, c *Context) Answer {
 	found := x.Search(c.Lang, r)
 	say := x.phrases[c.Lang]
 	if note := explainControl(say, r.Question); note != "" {
 		return Answer{Title: say.Say("legend"), Note: note}
 	}
-	if note := explainPicture(say, r.Question); note != "" {
-		answer := Answer{Title: say.Say("legend"), Note: note}
-		if !found.Nearest && len(found.Hits) > 0 {
-			answer.HitsTitle, answer.Hits = say.Say("ask.search.related"), found.Hits[:min(len(found.Hits), maxRelated)]
-		}
-		return answer
+	related := found.Hits
+	if found.Nearest {
+		related = nil
 	}
-	if !r.showsFailure(c.Events) {
+	if note := explainPicture(say, r.Question); note != "" {
+		return Answer{Title: say.Say("legend"), Note: note}.withRelated(say, related)
+	}
+	aboutScreen := !x.namesTopic(c.Lang, r.Question, c.Task)
+	if aboutScreen {
+		related = nil
+	}
+	var answer Answer
+	switch task := cmp.Or(c.Task, &Task{}); {
+	case aboutScreen && c.Check == nil && task.Text != "" && (task.Kind != Quiz || task.attempted() || !r.showsFailure(c.Events)):
+		answer = explainTask(say, c)
+	case r.showsFailure(c.Events):
+		answer = explainFailure(say, c)
+		if len(related) == 0 {
+			related = x.hitsOnFailure(r, c, answer.Title+" "+answer.Note)
+		}
+	case aboutScreen && r.InView && c.Selected != nil && c.Selected.Kind != trace.Start && (found.Nearest || clientName.MatchString(r.Question)):
+		answer = explainEvent(say, c)
+	default:
 		return found
 	}
-	answer := explainFailure(say, c)
-	if found.Nearest {
-		found.Hits = nil
+	answer.Screen = slices.Concat(c.DescribeTask(say), c.Setup)
+	return answer.withRelated(say, related)
+}
+
+func (a Answer) withRelated(say phrase.Catalog, hits []Hit) Answer {
+	if len(hits) > 0 {
+		a.HitsTitle, a.Hits = say.Say("ask.search.related"), hits[:min(len(hits), maxRelated)]
 	}
-	if len(found.Hits) == 0 || !x.namesTopic(r.Question) {
-		answer.Hits = x.hitsOnFailure(r, c, answer.Title+" "+answer.Note)
-	}
-	for _, hit := range found.Hits {
-		listed := slices.ContainsFunc(answer.Hits, func(h Hit) bool { return h.URL == hit.URL })
-		if !listed && len(answer.Hits) < maxRelated {
-			answer.Hits = append(answer.Hits, hit)
-		}
-	}
-	if len(answer.Hits) > 0 {
-		answer.HitsTitle = say.Say("ask.search.related")
-	}
-	return answer
+	return a
 }
 
 // hitsOnFailure searches for a cause in the lesson that the task belongs to, or else in those that
@@ -61,10 +69,9 @@ func (x *Index) hitsOnFailure(r Request, c *Context, cause string) []Hit {
 	}
 	r.Question = truncate(cause, MaxQuestion)
 	query := x.parse(c.Lang, r.Question)
-	scores, _ := x.score(c.Lang, r, query)
+	scores := x.score(c.Lang, r, query)
 	urls := slices.DeleteFunc(bestFirst(scores), func(url string) bool {
-		page, _, _ := strings.Cut(url, "#")
-		return !slices.Contains(pages, page)
+		return !slices.Contains(pages, pageOf(url))
 	})
 	return x.hits(c.Lang, urls[:min(len(urls), maxHitsOnFailure)], query, r)
 }
@@ -91,6 +98,9 @@ func explainFailure(say phrase.Catalog, c *Context) Answer {
 	answer.Decisive = true
 	if c.Check != nil {
 		answer.Title, answer.Note, answer.Source = c.Check.Actual, c.Check.Cause, c.sourceLine(say, c.Check.Line)
+	}
+	if c.Task != nil && c.Task.Kind == LockCheck && len(c.Task.Feedback) > 1 {
+		answer.Note = strings.Join(c.Task.Feedback, "\n")
 	}
 	if aboutWholeRun := c.Check == nil || c.Check.At == nil; aboutWholeRun && c.Events != nil {
 		answer.Note = verdict.Judge(say, c.Events).Why

@@ -45,3 +45,39 @@ func TestAnswerStartsWithTheFailedCheck(t *testing.T) {
 		}
 	}
 }
+
+func TestQuestionsAboutTheScreenGetNoMatches(t *testing.T) {
+	for _, c := range []struct {
+		lang, task, question string
+		searched             bool
+	}{
+		{"en", "", "why did I lose?", false},
+		{"ms", "", "kenapa saya kalah?", false},
+		{"zh", "", "为什么这样就成功了？", false},
+		{"en", "Make one item sell twice.", "why did I lose? what should I do instead?", false},
+		{"en", "Who gets the lock?", "just tell me the answer", false},
+		{"en", "Pick a card that keeps the stock correct.", "which card should I pick?", false},
+		{"en", "Pick a card that keeps the stock correct.", "what is a watchdog?", true},
+		{"en", "Pick a card that keeps the stock correct.", "How do I implement a distributed lock in Redis?", true},
+	} {
+		page := &Context{Lang: c.lang}
+		if c.task != "" {
+			page.Task = &Task{Kind: Challenge, Open: true, Text: c.task}
+		}
+		answer := builtInIndex().Answer(Request{Question: c.question}, page)
+		if searched := len(answer.Hits) > 0; searched != c.searched || !searched && c.task != "" && answer.Title != c.task {
+			t.Errorf("%+v: got %+v", c, answer)
+		}
+	}
+}
+
+func TestEveryScenarioHasASetup(t *testing.T) {
+	for lang, say := range phrases() {
+		for _, name := range library().Names() {
+			text := strings.Join(describeSetup(say, library(), &run.Run{Scenario: name}, true), "\n")
+			if strings.Contains(text, "ask.setup") || strings.Contains(text, "play.param") || text == "" && !library().HasTraffic(&run.Run{Scenario: name}) {
+				t.Errorf("%s in %s: %q", name, lang, text)
+			}
+		}
+	}
+}

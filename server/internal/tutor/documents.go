@@ -49,6 +49,7 @@ type document struct {
 	lang       string
 	title      string
 	aliases    string // other names and titles of collapsible sections, searched like the title
+	about      string // the one-line summary of its lesson
 	source     string // the lesson or page that it is part of
 	paragraphs []paragraph
 	questions  []string // what learners ask when they need it
@@ -58,6 +59,8 @@ type document struct {
 
 	opening  bool             // it is the text before the first heading
 	summary  []paragraph      // of its lesson
+	wording  string           // the words of its paragraphs, each between spaces
+	products []string         // those that its title names
 	topic    []string         // the sorted terms of its title and questions
 	passages func() []passage // computed on first use
 }
@@ -78,7 +81,7 @@ func (c Content) documents(lang string) []*document {
 				continue
 			}
 			all = append(all, &document{
-				url: link.String(), lang: l.Lang, title: s.Title, aliases: strings.Join(s.folds, " "),
+				url: link.String(), lang: l.Lang, title: s.Title, aliases: strings.Join(s.folds, " "), about: l.Summary,
 				source: l.Title, paragraphs: s.paragraphs, follows: s.follows, weight: sectionWeight(l, s),
 				questions: questions[link.String()], code: strings.Join(s.code, "\n"), summary: summary, opening: s.ID == "",
 			})

@@ -1,6 +1,7 @@
 package tutor
 
 import (
+	"math"
 	"slices"
 	"strings"
 )
@@ -14,33 +15,67 @@ const (
 // topicBonus favors the passage with the words of its title and questions.
 const topicBonus = 1.0
 
-// excerpt returns the passage of d that answers the query best. The earliest of
-// equally good ones wins.
-//
-// A table row must match a word that the section's title and questions lack. Otherwise the learner
-// asks about the whole table, and the prose around it has the recommendation.
+// maxClueShare is the share of documents above which a word is too common to locate an answer.
+const maxClueShare = 0.1
+
+// excerpt quotes d. It prefers a passage with the query's clues, then the section's opening, and
+// then the passage that has most of the query. The earliest of equally good ones wins.
 func (x *Index) excerpt(d *document, query []keyword, r Request) string {
 	if r.awaits(d.follows) {
 		return ""
 	}
+	passages := slices.DeleteFunc(slices.Clone(d.passages()), func(p passage) bool { return r.awaits(p.first.prediction) })
 	index, topic := x.languages[d.lang], make([]keyword, len(d.topic))
 	for i, term := range d.topic {
 		topic[i] = keyword{terms: d.topic[i : i+1], weight: index.rarity(len(index.postings[term]))}
 	}
-	best, bestScore := "", 0.0
-	for _, p := range d.passages() {
-		if r.awaits(p.first.prediction) {
-			continue
+	clues := x.clues(d, query, r.Question)
+	if best := bestPassage(passages, func(p passage) float64 {
+		return share(clues, p.lead) * math.Sqrt(p.quality) * (baseRelevance + share(query, p.terms))
+	}); best != "" {
+		return best
+	}
+	// A lesson's opening, and one that is about a scene's clients, only pose a problem.
+	if len(passages) > 0 && !d.opening {
+		if p := passages[0]; !p.first.story && !p.first.row && !p.first.anecdote && len(p.text) >= minOpening {
+			return p.text
 		}
-		score := p.quality * (baseRelevance + share(query, p.terms) + leadBonus*share(query, p.lead))
-		if p.first.row && !slices.ContainsFunc(query, func(k keyword) bool { return k.occursIn(p.terms) && !k.occursIn(d.topic) }) {
+	}
+	return bestPassage(passages, func(p passage) float64 {
+		score := p.quality * (baseRelevance + share(query, p.terms) + leadBonus*share(query, p.lead)) * (1 + topicBonus*share(topic, p.lead))
+		if p.first.row { // without a clue, the question is about the whole table, and the prose has the advice
 			score /= 4
 		}
-		if score *= 1 + topicBonus*share(topic, p.lead); score > bestScore {
+		return score
+	})
+}
+
+func bestPassage(passages []passage, rate func(passage) float64) (best string) {
+	bestScore := 0.0
+	for _, p := range passages {
+		if score := rate(p); score > bestScore {
 			best, bestScore = p.text, score
 		}
 	}
 	return best
+}
+
+// clues returns the words that can tell one passage of d from another: the rare ones of the query
+// and of a listed question much like it, except those in d's title.
+func (x *Index) clues(d *document, query []keyword, asked string) []keyword {
+	index, clues := x.languages[d.lang], slices.Clone(query)
+	var names []keyword
+	best := minLikeness / 5
+	for q, likeness := range likeQuestions(query, asked) {
+		if q.url == d.url && likeness > best {
+			best, names = likeness, slices.DeleteFunc(slices.Clone(q.keywords()), func(k keyword) bool { return !x.names.isName(k.word) })
+		}
+	}
+	clues = append(clues, names...)
+	title := distinct(index.terms(d.title))
+	return slices.DeleteFunc(clues, func(k keyword) bool {
+		return k.occursIn(title) || k.rarity < index.rarity(int(maxClueShare*float64(len(index.documents))))
+	})
 }
 
 // awaits reports whether a prediction is in the learner's current lesson, and has not been made.

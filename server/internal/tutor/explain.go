@@ -30,6 +30,9 @@ type Answer struct {
 	Source    string `json:"source,omitempty"`    // the line that a failed check blames, with its number
 	HitsTitle string `json:"hitsTitle,omitempty"` // introduces hits that follow an explanation
 
+	// Screen is the description that a model gets too. Only an answer about the screen has it.
+	Screen []string `json:"screen,omitempty"`
+
 	Decisive bool `json:"decisive,omitempty"` // the chain explains the outcome of the run
 	Nearest  bool `json:"nearest,omitempty"`  // no section answers the question, and the hits only come closest
 }
@@ -59,7 +62,7 @@ func explainEvent(say phrase.Catalog, c *Context) Answer {
 	if target.Kind == trace.Start {
 		return Answer{Title: say.Say("ask.why.start")}
 	}
-	answer := Answer{Note: say.Say("ask.why.steps"), Decisive: c.Check == nil && target == decisive(c.Events)}
+	answer := Answer{Note: say.Say("ask.why.steps"), Decisive: c.Check == nil && !c.Partial && target == decisive(c.Events)}
 	chain, condition := because.Chain(c.Events, target)
 	var state trace.State
 	for _, e := range c.Events[:target.Seq+1] {

@@ -30,6 +30,8 @@ type Index struct {
 	questions *ngramIndex // the titles and listed questions of all languages, labelled with their URLs
 	words     *ngramIndex // their words
 
+	names names
+
 	scenarioPages map[string][]string // the lessons that play each scenario
 }
 
@@ -39,6 +41,7 @@ type languageIndex struct {
 	postings  map[string]map[string]float64 // by term and URL: the strength of the match
 	questions map[string][]*question        // by term
 	topics    map[string]bool               // terms that occur in titles
+	pages     pageCounts
 }
 
 // NewIndex analyzes all content, which is slow enough to defer until the first question.
@@ -49,9 +52,14 @@ func NewIndex(c Content) *Index {
 	for _, lang := range phrase.Languages {
 		documents := c.documents(lang)
 		x.languages[lang] = newLanguageIndex(lang, documents)
+		if lang == phrase.Languages[0] {
+			x.names = findNames(documents)
+		}
 		for _, d := range documents {
+			d.products = x.names.products(d.title)
 			d.align(x.languages[phrase.Languages[0]].documents[d.url])
 			for _, text := range append([]string{d.title}, d.questions...) {
+				x.addQuestion(lang, d.url, text)
 				questions, vocabulary = append(questions, labelledText{d.url, text}), append(vocabulary, split(text)...)
 			}
 		}
@@ -65,6 +73,7 @@ func NewIndex(c Content) *Index {
 
 func newLanguageIndex(lang string, documents []*document) *languageIndex {
 	x := &languageIndex{documents: map[string]*document{}, postings: map[string]map[string]float64{}, questions: map[string][]*question{}, topics: map[string]bool{}}
+	x.pages = pageCounts{uses: map[string]map[string]float64{}, sizes: map[string]float64{}}
 	if lang == "ms" {
 		x.malay = malayStemmer{}
 		for _, d := range documents {
@@ -85,7 +94,15 @@ func newLanguageIndex(lang string, documents []*document) *languageIndex {
 func (x *languageIndex) add(d *document, body []string, relativeLength float64) {
 	x.documents[d.url] = d
 	d.topic = distinct(x.terms(d.title + " " + strings.Join(d.questions, " ")))
+	for _, p := range d.paragraphs {
+		d.wording += " " + strings.Join(split(p.text), " ") + " "
+	}
 	d.passages = sync.OnceValue(func() []passage { return x.passagesOf(d) })
+	x.pages.add(pageOf(d.url), body, 1)
+	x.pages.add(pageOf(d.url), x.terms(d.title+" "+strings.Join(d.questions, " ")), headingUses)
+	if d.opening {
+		x.pages.add(pageOf(d.url), x.terms(d.title+" "+d.about), lessonTitleUses)
+	}
 	strength := map[string]float64{}
 	for _, term := range body {
 		strength[term]++
@@ -95,9 +112,6 @@ func (x *languageIndex) add(d *document, body []string, relativeLength float64) 
 	}
 	for _, term := range x.terms(strings.Join(distinct(strings.FieldsFunc(d.code, isSeparator)), " ")) {
 		strength[term] = max(strength[term], codeStrength)
-	}
-	for _, text := range append([]string{d.title}, d.questions...) {
-		x.addQuestion(d.url, text)
 	}
 	title := distinct(x.terms(d.title + " " + d.aliases))
 	for _, term := range title {

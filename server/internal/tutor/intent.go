@@ -31,3 +31,10 @@ func (r Request) isTyped() bool { return strings.TrimSpace(r.Question) != "" }
 func (r Request) AsksWhy() bool {
 	return !r.isTyped() || whyQuestion.MatchString(strings.Join(split(r.Question), ""))
 }
+
+// AsksForChain reports whether the answer is the chain of causes of an event. A typed "why?" is
+// about a quiz or a prediction instead, once it has an answer or if there is no run.
+func (r Request) AsksForChain() bool {
+	question := r.Task != nil && (r.Task.Kind == Quiz || r.Task.Kind == Prediction)
+	return r.AsksWhy() && !(r.isTyped() && question && (r.Run == "" || len(r.Task.Feedback) > 0))
+}

@@ -9,6 +9,7 @@ import (
 // Sizes of a passage. They are in bytes, so a Chinese passage has fewer, wider characters.
 const (
 	maxPassage = 460
+	minOpening = 80  // a shorter one only leads on to a scene
 	minPassage = 120 // a shorter one is rarely a complete answer
 )
 

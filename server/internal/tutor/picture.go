@@ -39,7 +39,7 @@ func explainControl(say phrase.Catalog, question string) string {
 	for _, control := range controls {
 		name := say.Say(control[0])
 		before, after, found := strings.Cut(strings.ToLower(question), strings.ToLower(name))
-		if found && len(keywords(controlWords.ReplaceAllString(before+" "+after, " "), func(string) bool { return false })) == 0 {
+		if found && !hasKeywords(controlWords.ReplaceAllString(before+" "+after, " ")) {
 			return say.Say(control[1], "button", name)
 		}
 	}

@@ -3,7 +3,10 @@ package tutor
 import (
 	"fmt"
 	"io/fs"
+	"math"
+	"slices"
 	"strings"
+	"sync"
 
 	"github.com/goccy/go-yaml"
 
@@ -32,29 +35,64 @@ func builtInQuestions(lang string) map[string][]string {
 	return questions
 }
 
-// A question is one way of asking for a document.
-type question struct{ url string }
+// A question is one way of asking for a document: its title, or a listed question.
+type question struct {
+	url      string
+	keywords func() []keyword // computed on first use
+}
 
-func (x *languageIndex) addQuestion(url, text string) {
-	q := &question{url}
-	for _, term := range distinct(x.terms(text)) {
-		x.questions[term] = append(x.questions[term], q)
+func (x *Index) addQuestion(lang, url, text string) {
+	q, index := &question{url, sync.OnceValue(func() []keyword { return x.outline(lang, text) })}, x.languages[lang]
+	for _, term := range distinct(index.terms(text)) {
+		index.questions[term] = append(index.questions[term], q)
 	}
 }
 
-// resemblance returns, by URL, the largest share of a query's weight that one question of the
-// document matches. Words that are scattered over several questions count for less than this.
-func resemblance(query []keyword) map[string]float64 {
+// outline returns the keywords of a text without their matches, which are too large to keep.
+func (x *Index) outline(lang, text string) []keyword {
+	var outline []keyword
+	for _, word := range x.keywords(text) {
+		k := x.lookUp(lang, word)
+		outline = append(outline, keyword{word: word, terms: k.terms, weight: k.weight, rarity: k.rarity})
+	}
+	return outline
+}
+
+// resemblance returns, by URL, the likeness of the document's question that is most like a query.
+func resemblance(query []keyword, text string) map[string]float64 {
+	best := map[string]float64{}
+	for q, likeness := range likeQuestions(query, text) {
+		best[q.url] = max(best[q.url], likeness)
+	}
+	return best
+}
+
+// likeQuestions returns the questions that are like a query, and how much, from 0 to 1. Each must
+// have the other's words, so a question about MySQL is not much like one that lacks only that word.
+func likeQuestions(query []keyword, text string) map[*question]float64 {
 	matched, total := map[*question]float64{}, 0.0
+	asked := analyzer{}.terms(text) // Chinese may have been split differently
 	for _, k := range query {
-		total += k.weight
+		total, asked = total+k.weight, append(asked, k.terms...)
 		for q, factor := range k.questions {
 			matched[q] += k.weight * factor
 		}
 	}
-	shares := map[string]float64{}
+	slices.Sort(asked)
+	shares := map[*question]float64{}
 	for q, weight := range matched {
-		shares[q.url] = max(shares[q.url], weight/total)
+		if weight < minResemblance*total {
+			continue
+		}
+		shared, own := 0.0, 0.0
+		for _, k := range q.keywords() {
+			if own += k.weight; k.occursIn(asked) {
+				shared += k.weight
+			}
+		}
+		if own > 0 {
+			shares[q] = math.Pow(weight/total, 2) * shared / own
+		}
 	}
 	return shares
 }

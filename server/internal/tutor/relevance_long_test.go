@@ -19,3 +19,5 @@ func TestEverydayQuestionsAreAnsweredFirst(t *testing.T) {
 		}
 	}
 }
+
+func TestBasicQuestions(t *testing.T) { requireAnswers(t, "basic.txt", 11) }

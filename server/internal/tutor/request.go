@@ -48,7 +48,9 @@ type Request struct {
 	Failed   bool     `json:"failed"`   // the page shows a verdict that the run failed
 	InView   bool     `json:"inView"`   // the run's picture has not been scrolled away
 
-	Check *Check `json:"check"`
+	Reading string `json:"reading"` // the prose in view, if the screen shows no task
+	Task    *Task  `json:"task"`
+	Check   *Check `json:"check"`
 }
 
 // Check is a failure as the page reports it: a check of an exercise, a finding, an error in the
@@ -67,18 +69,4 @@ func (r Request) Validate() error {
 		return ErrQuestionTooLong
 	}
 	return nil
-}
-
-// Context is the content that a Request refers to, without spoilers.
-type Context struct {
-	Lang                                   string
-	LessonTitle, SectionTitle, SectionText string
-
-	// Run, Events and Selected are nil if the request has no run or hides its outcome.
-	Run      *run.Run
-	Events   []*trace.Event
-	Selected *trace.Event
-
-	Code  string
-	Check *Check // nil if none has failed
 }

@@ -14,20 +14,9 @@ import (
 )
 
 const (
-	maxHits    = 5
-	maxNearest = 3
-
-	questionBonus      = 2.5  // for a document with a question that has all the words of the query
-	spellingBonus      = 2.0  // for a document with a question that has the same n-grams as the query
-	currentLessonGain  = 1.75 // scales the scores in the lesson that the learner is reading
-	currentSectionGain = 1.2  // and again in the section on screen
-
-	// A word that is far rarer than the rest, such as a product's name, has most of the question's
-	// weight. The score of a document that lacks it is scaled down.
-	decisiveShare       = 0.6
-	withoutDecisiveWord = 0.5
-
-	minSimilarity = 0.2 // from which n-grams alone make a document one of the nearest
+	maxHits        = 5
+	maxHitsPerPage = 2
+	maxNearest     = 3
 
 	// A result must match this share of the question's weight. The bar is lower if the
 	// question is evidently about the course.
@@ -52,15 +41,28 @@ func (x *Index) Search(lang string, r Request) Answer {
 	say := x.phrases[lang]
 	urls, nearest := x.rank(lang, r, query)
 	hits := x.hits(lang, urls, query, r)
+	missing, main := x.missingTerms(say, r.Question, query)
+	current := x.currentSection(lang, r)
 	switch {
+	case figureWords.MatchString(r.Question) && current != "":
+		return Answer{Title: say.Say("ask.search.figure"), Note: say.Say("ask.search.figure.advice"), Hits: hits}
+	case missing != "" && len(hits) > 0 && (main || nearest):
+		return Answer{Title: say.Say("ask.search.missing.nearest", "terms", missing), Note: say.Say("ask.search.none.advice"), Hits: hits[:min(len(hits), maxNearest)], Nearest: true}
+	case len(query) > 0 && x.isVague(r.Question, query):
+		if current == "" {
+			return Answer{Title: say.Say("ask.search.vague"), Note: say.Say("ask.search.none.advice"), Nearest: true}
+		}
+		return Answer{Title: say.Say("ask.search.section"), Hits: x.hits(lang, []string{current}, query, r), Nearest: true}
 	case len(hits) == 0:
 		return Answer{Title: say.Say("ask.search.none"), Note: say.Say("ask.search.none.advice")}
-	case nearest:
+	case nearest || x.inPassing(query):
 		return Answer{Title: say.Say("ask.search.nearest"), Note: say.Say("ask.search.none.advice"), Hits: hits, Nearest: true}
-	case figureWords.MatchString(r.Question) && urls[0] == x.currentSection(lang, r):
-		return Answer{Title: say.Say("ask.search.figure"), Note: say.Say("ask.search.figure.advice"), Hits: hits}
 	}
-	return Answer{Title: say.Say("ask.search.found", "n", strconv.Itoa(len(hits))), Hits: hits}
+	answer := Answer{Title: say.Say("ask.search.found", "n", strconv.Itoa(len(hits))), Hits: hits}
+	if missing != "" {
+		answer.Note = say.Say("ask.search.missing", "terms", missing)
+	}
+	return answer
 }
 
 // hits describes and quotes the documents with the given URLs.
@@ -85,46 +87,6 @@ func (x *Index) hits(lang string, urls []string, query []keyword, r Request) []H
 	return hits
 }
 
-// score rates the documents by URL. It also returns the share of the query that each one matches.
-func (x *Index) score(lang string, r Request, query []keyword) (scores, coverage map[string]float64) {
-	scores, coverage = map[string]float64{}, map[string]float64{}
-	total := 0.0
-	var rarest keyword // a section without this word is not preferred, even in the current lesson
-	for _, k := range query {
-		total += k.weight
-		if len(k.matches) > 0 && k.weight > rarest.weight {
-			rarest = k
-		}
-	}
-	for _, k := range query {
-		for url, strength := range k.matches {
-			scores[url] += k.weight / total * strength
-			coverage[url] += k.weight / total
-		}
-	}
-	documents := x.languages[lang].documents
-	for url, similarity := range x.questions.similar(r.Question) {
-		if d := documents[url]; d != nil && (scores[url] > 0 || similarity >= minSimilarity) {
-			scores[url] += spellingBonus * similarity * similarity * min(d.weight*d.weight, 1)
-		}
-	}
-	decisive := rarest.weight > decisiveShare*total
-	shares, current := resemblance(query), x.currentSection(lang, r)
-	for url := range scores {
-		scores[url] += questionBonus * shares[url] * shares[url]
-		if decisive && rarest.matches[url] == 0 {
-			scores[url] *= withoutDecisiveWord
-		}
-		if page, _, _ := strings.Cut(url, "#"); page == "lesson/"+r.Lesson && rarest.matches[url] > 0 {
-			scores[url] *= currentLessonGain
-			if url == current && r.Section != "" {
-				scores[url] *= currentSectionGain
-			}
-		}
-	}
-	return scores, coverage
-}
-
 func bestFirst(scores map[string]float64) []string {
 	return slices.SortedFunc(maps.Keys(scores), func(a, b string) int { return cmp.Or(cmp.Compare(scores[b], scores[a]), cmp.Compare(a, b)) })
 }
@@ -132,13 +94,20 @@ func bestFirst(scores map[string]float64) []string {
 // rank returns the URLs of the relevant documents, best first. If there is none, it returns the
 // nearest ones instead, and true.
 func (x *Index) rank(lang string, r Request, query []keyword) (urls []string, nearest bool) {
-	scores, coverage := x.score(lang, r, query)
+	scores := x.score(lang, r, query)
 	all := bestFirst(scores)
-	text, needed := strings.Join(split(r.Question), " "), minCoverage
+	text := strings.Join(split(r.Question), " ")
+	coverage, needed := coverageOf(query, byRarity), minCoverage
 	if x.onTopic(text, query) {
-		needed = minCoverageOnTopic
+		coverage, needed = coverageOf(query, byWeight), minCoverageOnTopic
 	}
-	urls = slices.DeleteFunc(slices.Clone(all), func(url string) bool { return coverage[url] < needed })
+	perPage := map[string]int{}
+	for _, url := range all {
+		if coverage[url] >= needed && perPage[pageOf(url)] < maxHitsPerPage {
+			urls = append(urls, url)
+			perPage[pageOf(url)]++
+		}
+	}
 	if len(urls) > 0 {
 		best, defined := scores[urls[0]], x.definition(text)
 		urls = slices.DeleteFunc(urls, func(url string) bool { return url != defined && scores[url] < minRelativeScore*best })
@@ -191,14 +160,6 @@ func (x *Index) onTopic(text string, query []keyword) bool {
 	return balance > 0 || x.hasTerm(text)
 }
 
-// namesTopic reports whether a question makes sense without the screen: it names no client, and
-// has one of the course's terms or enough words to describe a problem of its own.
-func (x *Index) namesTopic(question string) bool {
-	const enoughWords = 4
-	words := keywords(question, func(string) bool { return false })
-	return !clientName.MatchString(question) && (len(words) >= enoughWords || x.hasTerm(strings.Join(split(question), " ")))
-}
-
 func (x *Index) hasTerm(text string) bool {
 	return subject.MatchString(text) || len(x.termsIn(text)) > 0
 }
@@ -217,7 +178,7 @@ func (x *Index) definition(text string) string {
 		return ""
 	}
 	for _, use := range x.termsIn(text) {
-		if len(keywords(text[:use.From]+" "+text[use.To:], func(string) bool { return false })) == 0 {
+		if !hasKeywords(text[:use.From] + " " + text[use.To:]) {
 			return "glossary#" + use.ID
 		}
 	}

@@ -63,9 +63,9 @@ func TestSearchOfOwnLessons(t *testing.T) {
 		{"en", "zebra", "batch/first", "two zebras", "Not quoted"},
 		{"en", "giraffe", "batch/first", "Not quoted", "giraffes"},
 		{"en", "giraffe", "batch/second", "Three giraffes", "Not quoted"},
-		{"en", "walrus", "", "No section answers", "walrus"},
-		{"en", "penguin", "", "No section answers", "penguin"},
-		{"en", "albatross", "", "No section answers", "albatross"},
+		{"en", "walrus", "", "does not cover", "appears"},
+		{"en", "penguin", "", "does not cover", "A penguin"},
+		{"en", "albatross", "", "does not cover", "An albatross"},
 	} {
 		got := fmt.Sprint(index.Search(c.lang, Request{Question: c.question, Lesson: "batch", Answered: []string{c.answered}}))
 		if !strings.Contains(got, c.want) || strings.Contains(got, c.absent) {
@@ -115,6 +115,20 @@ func TestFirstAnswer(t *testing.T) {
 		{"en", "cache-stampede", "promise", "I don't understand this graph, what is the purple area?", "lesson/cache-stampede#promise$", ""},
 		{"zh", "", "", "锁过期了但是业务还没执行完怎么办", "lesson/the-watchdog", ""},
 		{"ms", "", "", "macam mana nak hadkan request setiap user?", "lesson/rate-limiting", ""},
+		{"en", "", "", "How do I implement a distributed lock in Redis?", "lesson/(the-first-lock|locks-in-ten-minutes)", ""},
+		{"en", "", "", "how do I build a distributed lock with Redis?", "lesson/(the-first-lock|locks-in-ten-minutes)", ""},
+		{"ms", "", "", "Bagaimana nak buat kunci teragih dengan Redis?", "lesson/(the-first-lock|locks-in-ten-minutes)", ""},
+		{"zh", "", "", "如何用 Redis 实现分布式锁？", "lesson/the-first-lock", ""},
+		{"zh", "", "", "Redisson 怎么实现分布式锁？", "lesson/redisson", ""},
+		{"zh", "", "", "ZooKeeper 怎么实现分布式锁？", "lesson/(database-locks#compare|do-you-need-redlock#cost)", "ZooKeeper"},
+		{"zh", "", "", "Redis 分布式锁如何实现可重入？", "lesson/the-watchdog#re-entrance", ""},
+		{"zh", "", "", "Redis 分布式锁怎么续期？", "lesson/the-watchdog", "续期"},
+		{"en", "", "", `Why do I get "The operation was unable to achieve a quorum during its retry window" with one Redis?`, "cheat-sheet#errors", "another client"},
+		{"en", "", "", "how long does a failover take?", "lesson/one-node-is-not-enough#down-after", "defaults to 30"},
+		{"ms", "fencing", "", "apa beza token pagar dengan token rawak?", "lesson/fencing#number", "Token rawak"},
+		{"zh", "", "", "锁的超时时间设置多少合适？", "lesson/how-long#choose", "p99"},
+		{"zh", "", "", "解锁时报 attempt to unlock lock, not locked by current thread 是什么原因？", "(cheat-sheet#errors|lesson/redisson#try-lock)", "unlock()"},
+		{"en", "", "", "Why does my stream keep growing even though I XACK every message?", "lesson/streams", "stays in the stream"},
 		{"en", "", "", "xAutoClaim", "lesson/streams", ""},
 		{"en", "", "", "pgxpool", "lesson/database-locks", ""}, // only in a sample
 		{"en", "", "", "randomUUID", "lesson/", ""},
@@ -147,6 +161,19 @@ func TestNearestSectionsInsteadOfNothing(t *testing.T) {
 	answer := builtInIndex().Search("en", Request{Question: "how do I shard my MongoDB collection with Terraform"})
 	if !answer.Nearest || len(answer.Hits) == 0 {
 		t.Errorf("got %+v", answer)
+	}
+}
+
+func TestUntaughtSubjects(t *testing.T) {
+	for _, c := range []struct{ lang, question, title string }{
+		{"en", "When should I use WATCH/MULTI instead of a SETNX lock?", "“WATCH”"},
+		{"en", "how does a leaky bucket work", "“leaky”"},
+		{"zh", "令牌桶和漏桶有什么区别？", "“漏桶”"},
+		{"zh", "Redis 怎么实现延时队列？", "没有哪一节"},
+	} {
+		if answer := builtInIndex().Search(c.lang, Request{Question: c.question}); !answer.Nearest || !strings.Contains(answer.Title, c.title) {
+			t.Errorf("%q: got %+v", c.question, answer)
+		}
 	}
 }
 

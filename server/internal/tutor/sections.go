@@ -24,6 +24,7 @@ type Section struct {
 	code       []string              // the text of its samples
 	folds      []string              // the titles of collapsible sections
 	blocks     map[string]*html.Node // the blocks omitted from the text, by id
+	task       string                // the kind of block, if the section is only an exercise or a challenge
 	follows    string                // SLUG/ID of a prediction that ends the previous section
 }
 
@@ -68,12 +69,12 @@ func FindSection(l *lesson.Lesson, id string) *Section {
 }
 
 func task(id string, block *html.Node) *Section {
-	s := &Section{ID: id}
+	s := &Section{ID: id, task: attribute(block, "data-block")}
 	for n := range block.ChildNodes() {
 		switch {
 		case n.DataAtom == atom.H3:
 			s.Title = plainText(n)
-		case n.DataAtom == atom.Dl, n.DataAtom == atom.P && attribute(n, "class") == "":
+		case n.DataAtom == atom.Dl, hasClass(n, "instructions"), n.DataAtom == atom.P && attribute(n, "class") == "":
 			s.paragraphs = append(s.paragraphs, paragraph{text: plainText(n)})
 		}
 	}

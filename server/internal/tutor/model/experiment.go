@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,9 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/course/grading"
+	"lockstep/server/internal/course/grading/feedback"
 	"lockstep/server/internal/tutor"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
@@ -24,7 +28,7 @@ import (
 type experiment struct {
 	Invalid string   `json:"invalid,omitempty"` // why there is no result, in English
 	Changes []string `json:"changes,omitempty"`
-	Before  string   `json:"before,omitempty"` // the original run's headline
+	Before  string   `json:"before,omitempty"` // the failed check, or else the original run's headline
 	After   string   `json:"after,omitempty"`
 	Why     string   `json:"why,omitempty"`
 	Outcome string   `json:"outcome,omitempty"`
@@ -32,7 +36,7 @@ type experiment struct {
 }
 
 // playExperiment applies a model's suggestion to the learner's run and simulates it.
-func (s Site) playExperiment(ctx context.Context, page *tutor.Context, text string) (*experiment, error) {
+func (s Site) playExperiment(ctx context.Context, req *request, page *tutor.Context, text string) (*experiment, error) {
 	if page.Run == nil {
 		return nil, errors.New("there is no run to change")
 	}
@@ -41,25 +45,35 @@ func (s Site) playExperiment(ctx context.Context, page *tutor.Context, text stri
 		return nil, err
 	}
 	base, changed := page.Run, *page.Run
-	changed.Params = slices.Concat(base.Params, suggested.params)
-	changed.Actions = slices.Concat(base.Actions, suggested.faults)
+	x := &experiment{URL: "play/" + url.PathEscape(changed.Scenario)}
+	if suggested.replacesFaults {
+		changed.Actions, changed.Params = nil, append(slices.Clip(base.Params), run.Param{Name: "faults", Value: "[]"})
+		x.Changes = append(x.Changes, s.Phrases.Say("model.experiment.replaced"))
+	}
+	kept := len(changed.Actions)
+	changed.Params = slices.Concat(changed.Params, suggested.params)
+	changed.Actions = slices.Concat(changed.Actions, suggested.faults)
 	if err := s.checkParams(base, &changed); err != nil {
 		return nil, err
 	}
-	played, err := s.Runs.Trace(ctx, s.Library.Link(&changed))
+	before, err := s.judge(ctx, page, base)
 	if err != nil {
-		return nil, s.hideInternal(err)
+		return nil, err
 	}
-	events := because.Pointers(played.Events)
-	if err := checkFaultsApplied(events, len(base.Actions)); err != nil {
+	result, err := s.judge(ctx, page, &changed)
+	if err != nil {
+		return nil, err
+	}
+	if err := checkFaultsApplied(result.events, kept); err != nil {
 		return nil, err
 	}
 
-	result := verdict.Judge(s.Phrases, events)
-	x := &experiment{
-		Before: verdict.Judge(s.Phrases, page.Events).Headline,
-		After:  result.Headline, Why: result.Why, Outcome: result.Outcome,
-		URL: "play/" + url.PathEscape(changed.Scenario),
+	x.Before, x.After, x.Why, x.Outcome = before.Headline, result.Headline, result.Why, result.Outcome
+	if page.Check != nil && base.Program() != "" && !req.edited {
+		x.Before = page.Check.Actual
+		if !result.failed && page.Goal == nil {
+			x.Why = verdict.Join(s.Phrases, x.Why, s.Phrases.Say("model.experiment.unchecked"))
+		}
 	}
 	if changed.Program() != "" {
 		x.URL = "code?world=" + url.QueryEscape(changed.Scenario)
@@ -72,6 +86,48 @@ func (s Site) playExperiment(ctx context.Context, page *tutor.Context, text stri
 		x.Changes = append(x.Changes, narrate.Changed(s.Phrases, &run.Run{}, &run.Run{Actions: []run.Action{a}}))
 	}
 	return x, nil
+}
+
+// judgment is a run's verdict, whose headline starts with the check that the run fails, if any.
+type judgment struct {
+	verdict.Verdict
+	events []*trace.Event
+	failed bool
+}
+
+// judge plays r. The data can survive a run that misses the task's goal, or in which a program
+// breaks a requirement of its lock, so the verdict alone would hide those failures.
+func (s Site) judge(ctx context.Context, page *tutor.Context, r *run.Run) (judgment, error) {
+	played, err := s.Runs.Trace(ctx, s.Library.Link(r))
+	if err != nil {
+		return judgment{}, s.hideInternal(err)
+	}
+	say, events := s.Phrases, because.Pointers(played.Events)
+	j := judgment{Verdict: verdict.Judge(say, events), events: events}
+	fail := func(headline, why string, at trace.Time) {
+		j.Headline, j.Why, j.At = verdict.Join(say, headline, j.Headline), cmp.Or(why, j.Why), at
+		j.Outcome, j.failed = trace.VerdictBroken, true
+	}
+	if r.Program() != "" && !events[0].HasTraffic() {
+		for _, f := range lockcheck.Observe(played.Events) {
+			if f.Severity == lockcheck.Error {
+				fail(say.Say("goal.sentence", "clause", f.Headline.In(say)), f.Story.In(say), f.Replay.At)
+				return j, nil
+			}
+		}
+	}
+	switch {
+	case page.Goal == nil:
+	case page.Goal.Met(played.Events):
+		j.Headline = verdict.Join(say, say.Say("model.experiment.goal.met"), j.Headline)
+	case r.Program() == "":
+		j.Headline = verdict.Join(say, say.Say("model.experiment.goal.missed"), j.Headline)
+	default:
+		if f := feedback.Explain(say, page.Goal, grading.Result{Run: *r, Events: played.Events}); f != nil {
+			fail(f.Actual, f.Cause, f.At)
+		}
+	}
+	return j, nil
 }
 
 // checkParams rejects parameters that are invalid, contain code or would be ignored.
@@ -99,7 +155,9 @@ func (s Site) checkParams(base, changed *run.Run) error {
 func checkFaultsApplied(events []*trace.Event, earlierActions int) error {
 	for _, e := range events {
 		n, _ := strconv.Atoi(strings.TrimPrefix(e.By, trace.ByAction)) // 0 for a scenario's own fault
-		if e.Kind == trace.Fault && e.Why != "" && n > earlierActions {
+		// A fault on a message that has not been sent yet applies later.
+		applied := func(later *trace.Event) bool { return later.Kind == trace.Fault && later.By == e.By && later.Why == "" }
+		if e.Kind == trace.Fault && e.Why != "" && n > earlierActions && !slices.ContainsFunc(events[e.Seq:], applied) {
 			return fmt.Errorf("%s has no effect: %s", strings.TrimSpace(e.What+" "+e.Who), e.Why)
 		}
 	}

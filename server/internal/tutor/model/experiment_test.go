@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/lessons"
+	"lockstep/server/internal/tutor"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -59,7 +60,7 @@ func TestPromptExamplesAreValid(t *testing.T) {
 		examples = append(examples, `{"set": {`+setting+`}}`)
 	}
 	for _, example := range examples {
-		linkedRun(t, start(t, says(block(example))).ask(about("late-charge")).Experiment)
+		linkedRun(t, start(t, says("Try this.\n"+block(example))).ask(about("late-charge")).Experiment)
 	}
 }
 
@@ -98,4 +99,33 @@ func TestExperimentOnTheLearnersProgram(t *testing.T) {
 	}
 	wantContains(t, x.URL, "code?world=first-lock#")
 	wantContains(t, start(t, says("Try this.\n"+block(`{set: {lock.ttl: 30s}}`))).ask(req).Experiment.Invalid, "does not affect")
+}
+
+func TestHintInAChallengeRunsNoExperiment(t *testing.T) {
+	f, req := start(t, says("Look.\n"+block(`{set: {lock.kind: watchdog}}`))), about("work-overruns")
+	req.Task = &tutor.Task{Kind: tutor.Challenge, Open: true, Text: "Repair it."}
+	if a := f.ask(req); a.Experiment != nil || a.Text != "Look." || strings.Contains(f.promptFor(req), "experiment") {
+		t.Errorf("got %q, %+v", a.Text, a.Experiment)
+	}
+	req.Solution, req.History = true, []turn{{"", "Look."}}
+	linkedRun(t, f.ask(req).Experiment)
+}
+
+func TestExperimentReplacesFaultsAndReportsTheCheck(t *testing.T) {
+	const program = `import { createClient } from 'redis';
+import { work, id } from 'lockstep';
+const redis = await createClient().connect();
+if (await redis.set('lock', id, { NX: true, PX: 5000 })) { await work(); await redis.del('lock'); }
+await redis.quit();`
+	crashed := &run.Run{
+		Scenario: "first-lock", Params: []run.Param{{Name: run.ProgramParam, Value: program}},
+		Actions: []run.Action{{At: 1, Verb: run.Crash, Of: run.OfClient, Target: "A"}},
+	}
+	req := request{Request: tutor.Request{Run: library.Link(crashed), Check: &tutor.Check{Actual: "The check's words."}}}
+	const settings = `set: {clients.A.work.takes: 8s, clients.B.start: 6s, clients.B.work.takes: 4s}`
+	for suggestion, want := range map[string]string{settings: "does not show that", settings + ", replace_faults: true": "deletes B"} {
+		x := start(t, says(block("{"+suggestion+"}"))).ask(req).Experiment
+		linkedRun(t, x)
+		wantContains(t, x.Before+x.After+x.Why, req.Check.Actual, want)
+	}
 }

@@ -28,8 +28,18 @@ const (
 // server can answer a follow-up.
 type request struct {
 	tutor.Request
-	Solution bool   `json:"solution"` // false asks for a hint
+	Solution bool   `json:"solution"` // false asks for a hint, if a task is open
 	History  []turn `json:"history"`
+
+	edited bool // the code has changed since its check failed
+}
+
+func (r *request) wantsHint(page *tutor.Context) bool { return !r.Solution && page.TaskIsOpen() }
+
+// withholdsExperiment reports whether an experiment's result would show the ending of an open
+// prediction, or the move that a challenge's hint must not give away.
+func (r *request) withholdsExperiment(page *tutor.Context) bool {
+	return r.Hidden || r.wantsHint(page) && page.Task != nil && page.Task.Kind == tutor.Challenge
 }
 
 type turn struct {
@@ -99,7 +109,7 @@ func (t *Tutor) serve(s Site, out *eventWriter, w http.ResponseWriter, r *http.R
 // text was cut off.
 func (t *Tutor) answer(ctx context.Context, s Site, req *request, page *tutor.Context, out *eventWriter) (cut bool, err error) {
 	hits := s.Search(req.Request, page)
-	codeErr := s.runEditedCode(ctx, page)
+	codeErr := s.runEditedCode(ctx, req, page)
 	suggested, cut, err := t.generate(ctx, s.prompt(req, page, hits, codeErr), out)
 	if isOverflow(err) && len(req.History)+len(hits) > 0 {
 		req.History = nil
@@ -108,8 +118,15 @@ func (t *Tutor) answer(ctx context.Context, s Site, req *request, page *tutor.Co
 	if err != nil || suggested == "" {
 		return cut, err
 	}
+	if req.withholdsExperiment(page) {
+		t.experiments.WithLabelValues("withheld").Inc()
+		if out.shown == "" {
+			return false, fmt.Errorf("%w, only an experiment that would spoil the task", errEmpty)
+		}
+		return cut, nil
+	}
 	label := "played"
-	played, err := s.playExperiment(ctx, page, suggested)
+	played, err := s.playExperiment(ctx, req, page, suggested)
 	if err != nil {
 		label, played = "invalid", &experiment{Invalid: clip(err.Error(), maxLine)}
 	}

@@ -21,7 +21,6 @@ import (
 	"lockstep/server/internal/tutor"
 	"lockstep/server/internal/tutor/model/modeltest"
 	"lockstep/server/runs"
-	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
@@ -54,16 +53,10 @@ func TestMain(m *testing.M) {
 
 // resolve stands in for the site. It uses the section's id as its text.
 func resolve(ctx context.Context, lang string, req tutor.Request) (*tutor.Context, error) {
-	page := &tutor.Context{Lang: lang, SectionText: req.Section, Code: req.Code, Check: req.Check}
-	if req.Run == "" {
-		return page, nil
+	page, err := tutor.Resolver{Lang: lang, Phrases: catalogs[lang], Library: library, Runs: pool}.Resolve(ctx, req, nil)
+	if err == nil {
+		page.SectionText = req.Section
 	}
-	played, err := pool.Trace(ctx, req.Run)
-	if err != nil {
-		return nil, err
-	}
-	page.Run, page.Events = must(run.Parse(req.Run)), because.Pointers(played.Events)
-	page.Selected, err = req.Select(page.Events)
 	return page, err
 }
 

@@ -20,7 +20,9 @@ func TestPrompt(t *testing.T) {
 	f := start(t, says("Yes"))
 	req := about("late-charge")
 	req.Section, req.Event = "section-text", new(5)
-	wantContains(t, f.promptFor(req), req.Question, "section-text", `"ttl":"10s"`, "A pauses", "[selected", "charged twice", hintPrompt, "in English")
+	wantContains(t, f.promptFor(req), req.Question, "section-text", "TTL = 10", "A pauses", "charged twice", answerPrompt, "in English")
+	req.Task = &tutor.Task{Kind: tutor.Exercise, Open: true, Text: "task-text"}
+	wantContains(t, f.promptFor(req), "task-text", hintPrompt)
 
 	req.Solution, req.History = true, []turn{{"", "an earlier hint"}}
 	f.site.Lang, f.site.Phrases = "zh", catalogs["zh"]
@@ -38,19 +40,20 @@ func TestPromptIsBounded(t *testing.T) {
 	req := about("late-charge")
 	long := strings.Repeat("锁", 4000)
 	req.Code = "for (let i = 0; i < 40; i++) console.log('x'.repeat(400));\n" + lessons.DefaultProgram + "//" + long
+	req.Task = &tutor.Task{Kind: tutor.LockCheck, Text: "Errors", Feedback: []string{long, long, "last error " + long}}
 	req.History = append([]turn{{"oldest", "oldest"}}, slices.Repeat([]turn{{long, long}}, maxTurns)...)
 	prompt := start(t, says("Yes")).promptFor(req)
-	if len(prompt) > 24<<10 || strings.Contains(prompt, "oldest") || strings.Contains(prompt, "\uFFFD") {
+	if len(prompt) > 28<<10 || strings.Contains(prompt, "oldest") || strings.Contains(prompt, "\uFFFD") {
 		t.Errorf("prompt of %d bytes:\n%s", len(prompt), prompt)
 	}
-	wantContains(t, prompt, "(20 of ", "A pauses")
+	wantContains(t, prompt, "(20 of ", "A pauses", "last error")
 }
 
 func TestPromptForTraffic(t *testing.T) {
 	suggestion := block(`{"set": {"network.latency": "20ms"` + trafficSettings + `}}`)
 	f := start(t, says(suggestion))
 	prompt := f.promptFor(about("stampede"))
-	wantContains(t, prompt, handlerPrompt, "export async function handle(", "rules: ", "traffic: ")
+	wantContains(t, prompt, handlerPrompt, "export async function handle(", "must keep: ", "Requests ")
 	if strings.Contains(prompt, "work.takes") || strings.Contains(prompt, "lock.ttl") {
 		t.Errorf("the prompt offers a lock's settings:\n%s", prompt)
 	}
@@ -61,8 +64,25 @@ func TestPromptHasTheFailedCheckAndTheSearchResults(t *testing.T) {
 	req := about("late-charge")
 	req.Check = &tutor.Check{Name: "B keeps the lock.", Actual: "A deleted the key.", Line: 16, At: new(trace.Time(1))}
 	prompt := start(t, says("Yes")).promptFor(req)
-	wantContains(t, prompt, "line 16", req.Check.Name, req.Check.Actual, "hit-title: hit-excerpt")
+	wantContains(t, prompt, "16", req.Check.Name, req.Check.Actual, "hit-title: hit-excerpt")
 	if strings.Contains(prompt, "</result>") {
 		t.Error("the prompt has the run's verdict beside the check")
+	}
+}
+
+// Each prefix of a run is a possible playhead, and must not show what follows it.
+func TestOpenPredictionHidesTheEnding(t *testing.T) {
+	f := start(t, says("Look.\n"+block(`{set: {fencing: on}}`)))
+	req := about("late-charge")
+	req.Hidden = true
+	events := must(pool.Trace(t.Context(), req.Run)).Events
+	for seq := 0; events[seq].Kind != trace.Violation; seq += 3 {
+		req.Event = &seq
+		if prompt := f.promptFor(req); strings.Contains(prompt, "twice") || strings.Contains(prompt, "Faults:") || !strings.Contains(prompt, hiddenPrompt) {
+			t.Fatalf("at event %d:\n%s", seq, prompt)
+		}
+	}
+	if a := f.ask(req); a.Experiment != nil || a.Text != "Look." {
+		t.Errorf("got %q, %+v", a.Text, a.Experiment)
 	}
 }

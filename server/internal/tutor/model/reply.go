@@ -18,7 +18,7 @@ var reasoningTags = [][2]string{{"<think>", "</think>"}, {"<thinking>", "</think
 
 // experimentStart recognizes an experiment by its first key, because small models often
 // label the block json or leave out the fence.
-var experimentStart = regexp.MustCompile(`^\s*\{?\s*["']?(set|faults|experiment)["']?\s*:`)
+var experimentStart = regexp.MustCompile(`^\s*\{?\s*["']?(set|faults|replace_faults|experiment)["']?\s*:`)
 
 // splitReply separates a model's output into the text to show and its first experiment.
 // If more output may follow, it holds back an ending that cannot be classified yet.
@@ -38,7 +38,7 @@ func splitReply(raw string, more bool) (text, experiment string) {
 			if strings.EqualFold(label, "experiment") || experimentStart.MatchString(body) {
 				shown.WriteString(before)
 				suggested = body
-			} else if more && !closed && len(body) < len(`{ "experiment": `) {
+			} else if more && !closed && len(body) < len(`{ "replace_faults": `) {
 				shown.WriteString(before)
 			} else {
 				shown.WriteString(rest[:len(rest)-len(after)])
@@ -90,7 +90,7 @@ func stripReasoning(raw string) string {
 }
 
 // materialTags are the parts of a prompt, except <code>, which a model also uses as HTML.
-const materialTags = `(?:lesson|search|scenario|events|check|result)>`
+const materialTags = `(?:lesson|search|reading|task|setup|events|result)>`
 
 var repeatedMaterial = regexp.MustCompile(`(?ms)^\s*<` + materialTags + `.*?(?:</` + materialTags + `|\z)`)
 

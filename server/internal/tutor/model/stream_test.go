@@ -88,7 +88,7 @@ func TestFailures(t *testing.T) {
 		"only thought":   {func(r *reply) { r.Delta("content", "<think>"+detail); r.Finish("length") }, resultError, "--tutor-max-tokens", false},
 		"thought field":  {func(r *reply) { r.Delta("reasoning", detail); r.Finish("length") }, resultError, "--tutor-max-tokens", false},
 		"echoed lesson":  {says("<lesson>\nReleasing a lock\n</lesson>"), resultError, "parts of the prompt", false},
-		"echoed task":    {says("What went wrong?\n\n" + hintPrompt), resultError, "parts of the prompt", false},
+		"echoed task":    {says("What went wrong?\n\n" + answerPrompt), resultError, "parts of the prompt", false},
 		"bad experiment": {says(block(`{"faults": [{"when": "later"}]}`)), resultError, "invalid experiment", false},
 		"overflow":       {func(r *reply) { r.Fail(500, "Context size has been exceeded.") }, resultError, "--tutor-concurrency", true},
 		"no quota": {func(r *reply) {

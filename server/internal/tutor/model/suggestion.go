@@ -22,9 +22,11 @@ const (
 type suggestion struct {
 	params []run.Param
 	faults []run.Action
+
+	replacesFaults bool // the faults of the scenario and the run are removed first
 }
 
-// parseSuggestion reads {"set": {PATH: VALUE}, "faults": [FAULT]}. Parsing it as YAML
+// parseSuggestion reads {"set": {PATH: VALUE}, "faults": [FAULT], "replace_faults": BOOL}. Parsing it as YAML
 // tolerates the unquoted keys, single quotes and trailing commas that small models write.
 func parseSuggestion(text string) (s suggestion, err error) {
 	if len(text) > maxSuggestionBytes {
@@ -38,13 +40,14 @@ func parseSuggestion(text string) (s suggestion, err error) {
 		v = inner
 	}
 	err = v.Fields(map[string]strictyaml.Reader{
-		"set":    func(v strictyaml.Value) error { return v.Entries(exampleSet, s.addParam) },
-		"faults": s.addFaults,
+		"set":            func(v strictyaml.Value) error { return v.Entries(exampleSet, s.addParam) },
+		"faults":         s.addFaults,
+		"replace_faults": strictyaml.Into(&s.replacesFaults, strictyaml.ParseBool),
 	})
 	switch n := len(s.params) + len(s.faults); {
 	case err != nil:
 		return s, err
-	case n == 0:
+	case n == 0 && !s.replacesFaults:
 		return s, errors.New("the experiment changes nothing")
 	case n > maxChanges:
 		return s, fmt.Errorf("the experiment has more than %d changes", maxChanges)

@@ -1,10 +1,12 @@
 // The Ask panel. It reads and moves a figure's playhead through bridge.js, and announces every
 // question with the event "lockstep:ask".
+import { float } from "./float.js";
+import { currentTask, readProse, readTask, sectionOf } from "./screen.js";
 
 /**
  * @typedef {{event: number, time: string, text: string, fault?: boolean, source?: string}} Step
  * @typedef {{title: string, source: string, excerpt: string, url: string, lang: string}} Hit
- * @typedef {{title: string, note?: string, source?: string, steps?: Step[], hitsTitle?: string, hits?: Hit[], decisive?: boolean}} Answer
+ * @typedef {{title: string, note?: string, source?: string, steps?: Step[], hitsTitle?: string, hits?: Hit[], screen?: string[], decisive?: boolean}} Answer
  */
 
 const panel = /** @type {HTMLElement} */ (document.querySelector(".ask-panel"));
@@ -15,9 +17,10 @@ const base = new URL(text.base, location.href);
 const part = (name) => /** @type {HTMLElement} */ (panel.querySelector(`#ask-${name}`));
 
 const toggle = /** @type {HTMLElement} */ (document.getElementById("ask-open"));
+const floating = /** @type {HTMLElement} */ (document.getElementById("ask-float"));
+const placeFloating = float(floating, toggle);
 const input = /** @type {HTMLInputElement} */ (part("question"));
 const figures = [...document.querySelectorAll("figure.player[data-run]")];
-const verdict = document.querySelector("figure.player [data-part=verdict]");
 
 /** @type {Element | undefined} The figure that the learner used last. */
 let lastUsed;
@@ -61,48 +64,39 @@ function visibleHeight(el) {
   return Math.min(bottom, viewHeight()) - Math.max(top, 0);
 }
 
-function currentFigure() {
-  if (lastUsed && isUnfolded(lastUsed) && visibleHeight(lastUsed) > 0) return lastUsed;
-  return figures.filter(isUnfolded).sort((a, b) => visibleHeight(b) - visibleHeight(a)).at(0);
-}
+/** @type {(a: Element, b: Element) => number} */
+const mostVisibleFirst = (a, b) => visibleHeight(b) - visibleHeight(a);
 
-function currentSection() {
-  return [...document.querySelectorAll("main.lesson :is(h2, h3)[id]:not([data-block] *)")]
-    .findLast((heading) => isUnfolded(heading) && heading.getBoundingClientRect().top < viewHeight() / 2)?.id;
+function currentFigure() {
+  if (lastUsed?.ownerDocument === document && isUnfolded(lastUsed) && visibleHeight(lastUsed) > 0) return lastUsed;
+  return figures.filter(isUnfolded).sort(mostVisibleFirst).at(0);
 }
 
 /**
- * Dispatches an event whose listener fills in its detail.
- * @template {object} Detail
- * @param {Element | null | undefined} target
- * @param {string} type
- * @param {Detail} detail
+ * Returns the figure that a typed question can be about. In a lesson, that is the task's own, or one
+ * in the section on screen.
+ * @param {Element | undefined} task
  */
-function query(target, type, detail) {
-  target?.dispatchEvent(new CustomEvent(type, { detail }));
-  return detail;
+function figureBeside(task) {
+  const own = task?.closest("figure.player");
+  const figure = currentFigure();
+  if (own || !figure?.closest("main.lesson")) return own ?? figure;
+  if (task) return visibleHeight(figure) > 0 && sectionOf(figure) === sectionOf(task) ? figure : undefined;
+  if (visibleHeight(figure) > 0) return figure;
+  return figures.filter((other) => isUnfolded(other) && sectionOf(other) === sectionOf()).sort(mostVisibleFirst).at(0);
 }
 
-const runFailed = () => Boolean(verdict?.matches(":is([data-outcome=broken], [data-outcome=stuck]):not([hidden], [hidden] *)"));
+/**
+ * A challenge in a lesson is in a frame, which has its own viewer.
+ * @param {Element} figure
+ */
+const viewerOf = (figure) => /** @type {typeof globalThis} */ (figure.ownerDocument.defaultView).lockstepViewer;
 
-/** Returns the exercise or challenge on screen. A lesson opens a challenge in a frame. */
-function currentTask() {
-  const task = "section.program, [data-part=attempt]";
-  const block = [...document.querySelectorAll("[data-block=challenge]")]
-    .filter((el) => isUnfolded(el) && visibleHeight(el) > 0).sort((a, b) => visibleHeight(b) - visibleHeight(a)).at(0);
-  return document.querySelector(task) ?? block?.querySelector("iframe")?.contentDocument?.querySelector(task) ?? block;
-}
+const verdict = () => document.querySelector("figure.player [data-part=verdict]");
 
-/** @returns {{code?: string, check?: FailedCheck, run?: string}} What the task adds to a question. */
-function describeTask() {
-  const task = currentTask();
-  if (!task?.matches("[data-part=attempt]:not([data-met])")) return query(task, "lockstep-code", {});
-  const [name, actual] = [".goal:not([hidden]) h2", "[data-part=attempt-said]"].map((selector) => task.ownerDocument.querySelector(selector)?.textContent ?? "");
-  const check = { name, actual };
-  return task.ownerDocument === document ? { check } : { check, run: "" }; // the lesson's scenes show other runs
-}
+const runFailed = () => Boolean(verdict()?.matches(":is([data-outcome=broken], [data-outcome=stuck]):not([hidden], [hidden] *)"));
 
-const failureHeadline = () => describeTask().check?.actual ?? (runFailed() ? verdict?.querySelector("strong")?.textContent ?? "" : "");
+const failureHeadline = () => readTask(currentTask()).check?.actual ?? (runFailed() ? verdict()?.querySelector("strong")?.textContent ?? "" : "");
 
 const nextHint = () => currentTask()?.querySelector("details:is([data-hint], .hint-asked, .hints, .hints *):not([open], [data-for][hidden] *)");
 
@@ -121,6 +115,8 @@ function answeredQuestions() {
 
 /** @param {Element} figure */
 function revealPicture(figure) {
+  const frame = figure.ownerDocument.defaultView?.frameElement;
+  if (figure.ownerDocument !== document) return frame?.scrollIntoView();
   figure.closest("details")?.setAttribute("open", "");
   const picture = /** @type {HTMLElement} */ (figure.querySelector("[data-part=stage]"));
   if (!picture.offsetHeight) /** @type {HTMLElement | null} */ (figure.querySelector("#tab-topology"))?.click();
@@ -143,12 +139,13 @@ function clearSelection() {
  * @param {HTMLElement} button
  */
 function seek(step, button) {
+  dropStaleChain();
   if (!explained) return;
   const { figure } = explained;
   lastUsed = figure;
   clearSelection();
   button.ariaCurrent = "step";
-  lockstepViewer.send("select-event", figure, step.event);
+  viewerOf(figure).send("select-event", figure, step.event);
   // The authored captions of a guided scene describe only its stops.
   figure.querySelector(".guided .stops")?.append(element("li", { className: "ask-caption" }, step.text));
   revealPicture(figure);
@@ -172,14 +169,17 @@ function hitItem(hit) {
 }
 
 /** @param {Answer} answer */
-function show({ title, note, source, steps, hitsTitle, hits, decisive }) {
+function show({ title, note, source, steps, hitsTitle, hits, screen, decisive }) {
   part("status").replaceChildren(element("b", {}, title), source ? element("code", {}, source) : "", element("p", {}, note ?? ""));
   const chain = steps ? element("ol", { className: "ask-steps" }, ...steps.map(stepItem)) : "";
   part("answer").replaceChildren(
-    steps && hits ? element("details", {}, element("summary", {}, text.unfoldSteps), chain) : chain,
+    steps && (hits || screen) ? element("details", {}, element("summary", {}, text.unfoldSteps), chain) : chain,
     hitsTitle ? element("h3", {}, hitsTitle) : "",
     hits ? element("ol", { className: "ask-hits" }, ...hits.map(hitItem)) : "",
+    screen ? element("details", { className: "ask-screen" }, element("summary", {}, text.screen), ...screen.map((line) => element("p", {}, line))) : "",
   );
+  // A model's reply about the screen matters more than the related sections.
+  if (Boolean(screen) !== (part("slot").nextElementSibling === part("answer"))) part("slot")[screen ? "after" : "before"](part("answer"));
   explainedFailure = decisive ? failureHeadline() : "";
   offerHelp();
 }
@@ -243,10 +243,18 @@ async function post(request, signal) {
   }
 }
 
+/** Returns the figure of the challenge that is open in a lesson, or else the one in view. */
+function pictureInView() {
+  const task = currentTask();
+  return task && task.ownerDocument !== document ? task : currentFigure();
+}
+
 /** @param {string} question Empty for "Why did this happen?". */
-async function ask(question, figure = currentFigure(), aboutVerdict = false) {
+async function ask(question, figure = question ? figureBeside(currentTask()) : pictureInView(), aboutVerdict = false) {
+  const onStage = Boolean(figure?.matches(".stage"));
+  const report = question || aboutVerdict || onStage ? readTask(currentTask()) : {}; // in a lesson, "Why?" is about a scene
   // A run plays by itself, and a failed check stops its replay, so the learner has not chosen the event on screen.
-  const stoppedByCheck = Boolean(verdict && describeTask().check) && lastUsed !== figure;
+  const stoppedByCheck = Boolean(onStage && report.check) && lastUsed !== figure;
   aboutVerdict ||= stoppedByCheck || (Boolean(failureHeadline()) && figure?.getAttribute("data-mode") === "playing");
   if (!question && input.value.trim() === lastQuestion) input.value = "";
   lastQuestion = question;
@@ -254,16 +262,15 @@ async function ask(question, figure = currentFigure(), aboutVerdict = false) {
   inFlight?.abort();
   const { signal } = (inFlight = new AbortController());
   const [lesson, block] = text.place.split("/");
-  /** @type {import("./bridge.js").Selection} */
+  /** @type {import("../bridge.js").Selection} */
   const selection = {};
-  if (figure) lockstepViewer.send("read-selection", figure, selection);
+  if (figure) viewerOf(figure)?.send("read-selection", figure, selection);
   const request = {
-    question, lesson, section: block || (!question && figure?.id) || currentSection(), answered: answeredQuestions(), failed: runFailed(),
-    inView: Boolean(figure && visibleHeight(figure) > 0),
-    ...selection,
-    ...(question || aboutVerdict || verdict ? describeTask() : {}), // in a lesson, "Why?" is about a scene
+    question, lesson, section: block || (!question && figure?.id) || sectionOf(), answered: answeredQuestions(), failed: runFailed(),
+    inView: Boolean(figure && visibleHeight(figure) > 0), reading: question && !report.task ? readProse() : undefined,
+    ...selection, ...report,
   };
-  if (aboutVerdict) request.event = request.since = undefined;
+  if (aboutVerdict && !request.hidden) request.event = request.since = undefined;
   const slot = element("div", {});
   part("slot").replaceChildren(slot);
   part("hints").replaceChildren(); // they stay open on the page, and would push the answer out of view
@@ -278,39 +285,61 @@ async function ask(question, figure = currentFigure(), aboutVerdict = false) {
   part("form").parentElement?.scrollTo(0, 0);
   if (answer.steps && figure) {
     explained = { figure, run: request.run };
-    if (!panel.hidden && !answer.hits) revealPicture(figure);
+    if (!panel.hidden && !answer.hits && !answer.screen) revealPicture(figure);
     dropStaleChain();
   }
 }
 
 // ---- Opening and closing ----
 
+/** Returns something that the learner is looking at. */
+function anchorInView() {
+  const inView = [...document.querySelectorAll("main :is(h2, h3, p, tr)")].find((el) => el.getBoundingClientRect().top > 0 && visibleHeight(el) > 0);
+  return inView ?? currentFigure();
+}
+
 /**
  * @param {boolean} open
  * @param {HTMLElement} opener It stays in place while the page reflows.
  */
 function setOpen(open, opener = returnFocus) {
-  const anchor = visibleHeight(opener) > 0 ? opener : currentFigure() ?? opener;
+  const anchor = opener !== floating && visibleHeight(opener) > 0 ? opener : anchorInView() ?? opener;
   const { top } = anchor.getBoundingClientRect();
   panel.hidden = !open;
   toggle.ariaExpanded = String(open);
   document.documentElement.classList.toggle("ask-docked", open);
   scrollBy({ top: anchor.getBoundingClientRect().top - top, behavior: "instant" });
   returnFocus = opener;
+  placeFloating();
   offerHelp();
   // Focusing the field would raise a touch keyboard over the picture.
-  const typing = figures.length === 0 || (opener === toggle && !matchMedia("(pointer: coarse)").matches);
+  const typing = figures.length === 0 || ([toggle, floating].includes(opener) && !matchMedia("(pointer: coarse)").matches);
   const first = typing ? input : part("why");
-  (open ? first : opener).focus({ preventScroll: true });
+  (open ? first : [opener, toggle, floating, menuButton].find((el) => el?.getClientRects().length))?.focus({ preventScroll: true });
 }
 
 toggle.onclick = () => setOpen(Boolean(panel.hidden), toggle);
+floating.onclick = () => setOpen(true, floating);
+// On a phone, the header of the rounds has no room for the button until a round is lost.
+const menuButton = /** @type {HTMLElement | null} */ (document.querySelector(".site-menu"));
+if (document.querySelector(".rounds-crumb") && menuButton) {
+  const entry = element("button", { type: "button", className: "btn", id: "ask-in-menu" }, toggle.textContent ?? "");
+  entry.onclick = () => {
+    document.getElementById("site-nav")?.hidePopover();
+    setOpen(true, menuButton);
+  };
+  document.querySelector("#site-nav > div")?.prepend(entry);
+}
+// A room withdraws the button when its viewer rejoins the class, or a poll opens.
+new MutationObserver(() => {
+  if (!panel.hidden && toggle.getClientRects().length === 0) setOpen(false);
+}).observe(document.body, { attributeFilter: ["data-status", "data-poll"] });
 part("close").onclick = () => setOpen(false);
 part("why").hidden = figures.length === 0;
 part("why").onclick = () => ask("");
 part("verdict").onclick = () => {
   part("why").focus(); // the answer hides this button
-  ask("", currentFigure(), true);
+  ask("", pictureInView(), true);
 };
 part("hint").onclick = showHint;
 // On a phone, a model's answer needs more room, while steps and links need the page in view.

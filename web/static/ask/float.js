@@ -1,0 +1,62 @@
+// Keeps Ask within reach once the header has scrolled away. The floating button takes the lowest
+// place at the window's edge where it covers no control.
+
+const margin = 6; // pixels around the button
+const settleMillis = 120;
+const controls = "a[href], button, input, select, textarea, summary, label, [role=button], [contenteditable=true]";
+
+/**
+ * @param {Document} page
+ * @returns {DOMRect[]} The controls of a page and its frames, relative to the page's window.
+ */
+function controlBoxes(page) {
+  const boxes = [...page.querySelectorAll(`:is(${controls}):not(#ask-float)`)].flatMap((control) => [...control.getClientRects()]);
+  for (const frame of page.querySelectorAll("iframe")) {
+    const { left, top } = frame.getBoundingClientRect();
+    for (const { x, y, width, height } of frame.contentDocument ? controlBoxes(frame.contentDocument) : []) boxes.push(new DOMRect(x + left, y + top, width, height));
+  }
+  return boxes;
+}
+
+/**
+ * @param {HTMLElement} button
+ * @param {HTMLElement} original The header's button.
+ * @returns {() => void} Places the button at once.
+ */
+export function float(button, original) {
+  function place() {
+    button.classList.remove("moving");
+    const { bottom, height } = original.getBoundingClientRect();
+    button.hidden = height === 0 || bottom > height / 2 || original.ariaExpanded === "true";
+    if (button.hidden) return;
+    const { offsetWidth: width, offsetHeight: size } = button;
+    const boxes = controlBoxes(document).filter((box) => box.bottom > 0 && box.top < innerHeight && box.width > 1);
+    for (const left of [document.documentElement.clientWidth - width - margin, margin]) {
+      for (let top = innerHeight - size - margin; top >= 0; top -= margin) {
+        if (boxes.some((box) => box.left < left + width && box.right > left && box.top < top + size + 2 && box.bottom > top - 2)) continue;
+        Object.assign(button.style, { left: `${left}px`, top: `${top}px` });
+        return;
+      }
+    }
+    button.hidden = true; // controls fill both edges
+  }
+
+  let timer = 0;
+  function placeSoon() {
+    timer ||= window.setTimeout(() => {
+      timer = 0;
+      place();
+    }, settleMillis);
+  }
+  addEventListener("scroll", () => {
+    button.classList.add("moving"); // controls pass under it meanwhile
+    clearTimeout(timer);
+    timer = 0;
+    placeSoon();
+  }, { passive: true });
+  for (const type of ["resize", "click", "keyup", "toggle", "load", "lockstep-attempt"]) addEventListener(type, placeSoon, true);
+  // A figure that plays by itself replaces its buttons with a prediction.
+  new MutationObserver(placeSoon).observe(document.body, { subtree: true, attributeFilter: ["data-asking", "data-mode", "data-status", "data-poll"] });
+  new ResizeObserver(placeSoon).observe(document.body);
+  return place;
+}
