@@ -196,8 +196,10 @@ func (s *search) holdUpBy(halt *trace.Event) trace.Duration {
 	if step := last(before, func(e *trace.Event) bool { return e.Kind == trace.Phase && e.Who == halt.Who && e.Activity == "" }); step != nil {
 		busy = max(busy, step.T.Add(step.Lasts))
 	}
-	for _, f := range filter(before, func(e *trace.Event) bool { return isHalt(e) && e.Who == halt.Who }) {
-		busy = max(busy, f.T.Add(f.Lasts))
+	for _, state := range s.timeline() {
+		if f := state.Since; f.Seq < halt.Seq && isHalt(f) && f.Who == halt.Who {
+			busy = max(busy, f.T.Add(f.Lasts))
+		}
 	}
 	return halt.T.Add(halt.Lasts).Sub(busy)
 }

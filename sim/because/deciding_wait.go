@@ -16,7 +16,28 @@ func (s *search) addSpoiledAttempts(wait *Wait) {
 	}
 	events := s.past[from:]
 	decides := func(e *trace.Event) bool { return e.Kind == trace.Decide && e.Who == wait.Who && e.Activity == "" }
-	pending, final := s.disruptions(events, involves(wait.Who)), last(events, decides)
+	// While the faults stay the same, one attempt is like another, so only the first few are read.
+	const maxAttempts = 3
+	final, attempts, state := last(events, decides), 0, s.timeline()[0]
+	if final == nil {
+		return
+	}
+	var sample []*trace.Event
+	start := 0
+	for i, e := range events {
+		if !decides(e) {
+			continue
+		}
+		if now := s.timeline().At(e); now != state {
+			state, attempts = now, 0
+		}
+		if attempts++; attempts <= maxAttempts || e == final {
+			sample = append(sample, events[start:i+1]...)
+		}
+		start = i + 1
+	}
+	events = sample
+	pending := s.disruptions(events, involves(wait.Who))
 	var timedOut []trace.MsgName
 	for _, e := range events {
 		switch {
