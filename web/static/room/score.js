@@ -92,5 +92,5 @@ if (answer) {
   if (!total.isConnected) find(".rounds-ending .ending-words")?.prepend(total);
   onChange(draw);
   creditTheClass();
-  new MutationObserver(creditTheClass).observe(answer, { childList: true, subtree: true });
+  new MutationObserver(creditTheClass).observe(answer, { childList: true, characterData: true, subtree: true });
 }
