@@ -138,7 +138,7 @@ func (x *explainer) time(t trace.Time) string {
 	}
 	// Tenths of a minute would give events that are seconds apart the same time.
 	const tenth = 100 * trace.Millisecond
-	if d := (trace.Duration(t) + tenth/2) / tenth * tenth; d >= 2*trace.Minute && d%trace.Minute != 0 {
+	if d := (trace.Duration(t) + tenth/2) / tenth * tenth; d >= 2*trace.Minute && d < 120*trace.Minute && d%trace.Minute != 0 {
 		minutes := x.phrases.Say("unit.min", "n", strconv.Itoa(int(d/trace.Minute)))
 		return minutes + " " + x.phrases.Say("unit.s", "n", trace.Decimal(int64(d%trace.Minute/tenth), 1))
 	}
