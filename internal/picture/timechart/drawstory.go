@@ -8,11 +8,8 @@ import (
 	"lockstep/web/draw"
 )
 
-// Heights of a story, in pixels.
-const (
-	MinPairHeight   = 280 // below this, only the last run is drawn
-	ThumbnailHeight = 58  // at this height, the lanes have no words and no axis
-)
+// MinPairHeight is the height, in pixels, below which only a story's last run is drawn.
+const MinPairHeight = 280
 
 const (
 	storyGutter    = 50 * px
@@ -45,23 +42,19 @@ func (s *Story) Redraw(p *draw.Picture, width, height int, t trace.Time, o draw.
 // Draw adds the story to p, within area. The last run is drawn up to time t. Without titles, the
 // caller shows the outcome.
 func (s *Story) Draw(p *draw.Picture, area draw.Box, t trace.Time, titles bool) {
-	panels, thumbnail := s.shownPanels(), area.H <= ThumbnailHeight*px
+	s.read()
+	panels := s.panels
 	if area.H < MinPairHeight*px {
 		panels = panels[len(panels)-1:]
 	}
 	d := s.canvasIn(area)
 	d.Picture, area = p, d.area
-	plot, fitted := area, panels
-	if thumbnail {
-		d.left, d.right = area.X+20*px, area.Right()-4*px
-		fitted = s.panels // the thumbnails of a pair have one scale
-	} else {
-		plot.H = min(area.H-axisHeight, unit(len(panels))*maxPanelHeight)
-		plot.Y += (area.H - axisHeight - plot.H) / 2
-	}
-	for _, panel := range fitted { // the axis leaves room for the labels of the last writes
+	plot := area
+	plot.H = min(area.H-axisHeight, unit(len(panels))*maxPanelHeight)
+	plot.Y += (area.H - axisHeight - plot.H) / 2
+	for _, panel := range panels { // the axis leaves room for the labels of the last writes
 		for i := range panel.writes {
-			if w := &panel.writes[i]; s.End == 0 && (!thumbnail || w.blocked) {
+			if w := &panel.writes[i]; s.End == 0 {
 				room := int64(area.Right() - d.left - tagWidth(d.writeTexts(w)[0]) - 8*px)
 				d.right = d.left + unit(min(int64(d.right-d.left), room*1000/max(panel.frame.position(w.at, 1000), 1)))
 			}
@@ -77,13 +70,12 @@ func (s *Story) Draw(p *draw.Picture, area draw.Box, t trace.Time, titles bool) 
 			d.now = min(d.now, t)
 			p.Until(min(until, panel.end))
 		}
-		d.storyPanel(panel, box, titles, thumbnail, s.Moved)
+		d.storyPanel(panel, box, titles, s.Moved)
 	}
-	if d.name, d.spare = "", maxAxisNumbers; !thumbnail {
-		d.axis(plot)
-		if d.now < panels[len(panels)-1].end {
-			d.drawPlayhead(draw.At(box.X, d.boxes[lockRow].Y-8*px, box.W, box.Bottom()-d.boxes[lockRow].Y+4*px))
-		}
+	d.name, d.spare = "", maxAxisNumbers
+	d.axis(plot)
+	if d.now < panels[len(panels)-1].end {
+		d.drawPlayhead(draw.At(box.X, d.boxes[lockRow].Y-8*px, box.W, box.Bottom()-d.boxes[lockRow].Y+4*px))
 	}
 }
 
@@ -118,17 +110,15 @@ func (d *canvas) drawFaultTie(at trace.Time) {
 }
 
 // arrangeStory gives each row its box, and returns how many lines of causes fit above them.
-func (d *canvas) arrangeStory(area draw.Box, titled, thumbnail bool) (lines int) {
+func (d *canvas) arrangeStory(area draw.Box, titled bool) (lines int) {
 	top := area.Y + 5*px
-	if titled && !thumbnail {
+	if titled {
 		top += titleHeight
 	}
-	if !thumbnail {
-		if lines = 1; area.Bottom()-top+titleHeight >= twoLinesHeight {
-			lines = 2
-		}
-		top += unit(lines)*lineHeight + 4*px
+	if lines = 1; area.Bottom()-top+titleHeight >= twoLinesHeight {
+		lines = 2
 	}
+	top += unit(lines)*lineHeight + 4*px
 	room := area.Bottom() - top - 5*px
 	h := min(room*22/100, 32*px)
 	gaps := min(room-3*h, 76*px)
@@ -141,23 +131,18 @@ func (d *canvas) arrangeStory(area draw.Box, titled, thumbnail bool) (lines int)
 }
 
 // storyPanel draws one run. The page can reveal the part "story" gradually, while "rows" stays.
-func (d *canvas) storyPanel(p *storyPanel, area draw.Box, titled, thumbnail bool, moved trace.Time) {
-	lines := d.arrangeStory(area, titled, thumbnail)
+func (d *canvas) storyPanel(p *storyPanel, area draw.Box, titled bool, moved trace.Time) {
+	lines := d.arrangeStory(area, titled)
 	d.begin("rows")
-	if titled && !thumbnail {
+	if titled {
 		d.drawTitle(p, area)
 	}
 	for i, b := range d.boxes {
 		x := (area.X + d.left) / 2
 		d.Line("lane", d.left, b.MidY(), d.right, b.MidY())
-		switch id := d.identity(i - 1); {
-		case i == lockRow && thumbnail:
-			d.Path("glyph", IconLock, x, b.MidY()-2*px)
-		case i == lockRow:
+		if i == lockRow {
 			d.text("strong mid", x, b.MidY(), d.say("row.lock"))
-		case thumbnail:
-			d.text("letter strong mid "+id.Class, x, b.MidY(), id.Letter)
-		default:
+		} else {
 			d.badge(i-1, x, b.MidY())
 		}
 	}
@@ -173,20 +158,17 @@ func (d *canvas) storyPanel(p *storyPanel, area draw.Box, titled, thumbnail bool
 	}
 	texts := d.placeWrites(p.writes)
 	d.drawMarks()
-	if !thumbnail {
-		d.spare = len(d.bars)
-		for r := range noRank {
-			d.drawBarLabels(r)
-		}
-		d.drawCauses(append(d.unlabeledPauses(p), p.causes...), lines)
-		d.drawOverlapTag()
+	d.spare = len(d.bars)
+	for r := range noRank {
+		d.drawBarLabels(r)
 	}
+	d.drawCauses(append(d.unlabeledPauses(p), p.causes...), lines)
+	d.drawOverlapTag()
 	for i := range p.writes {
 		switch w := &p.writes[i]; {
 		case w.at > d.now:
 		case w.blocked:
 			d.tag("write blocked-tag", d.tags[i], texts[i])
-		case thumbnail:
 		case w.harmful <= d.now:
 			d.tag("write ruined-tag", d.tags[i], texts[i])
 		default:

@@ -20,8 +20,7 @@ type Story struct {
 	Words phrase.Catalog
 	Runs  []Run // HasStory must be true of each
 
-	Recent    bool // the axis begins with the work that the last fault met, instead of at 0
-	FirstOnly bool // only the first run is drawn and described, on the axis of both
+	Recent bool // the axis begins with the work that the last fault met, instead of at 0
 
 	// End, if it is not 0, fixes the axis, so that the stories of similar runs can replace each other.
 	// A run is then drawn up to its [FirstOrdersEnd], and needs no answer unless it has stopped.
@@ -171,14 +170,6 @@ func (s *Story) read() {
 	}
 }
 
-// shownPanels returns the panels to draw and describe.
-func (s *Story) shownPanels() []*storyPanel {
-	if s.read(); s.FirstOnly {
-		return s.panels[:1]
-	}
-	return s.panels
-}
-
 // EndsAt reports whether the story is of one run, and shows nothing that its resource receives after t.
 func (s *Story) EndsAt(t trace.Time) bool {
 	s.read()
@@ -190,7 +181,8 @@ func (s *Story) EndsAt(t trace.Time) bool {
 // last run is described up to time t.
 func (s *Story) Describe(t trace.Time) string {
 	var sentences []string
-	panels := s.shownPanels()
+	s.read()
+	panels := s.panels
 	for i, p := range panels {
 		now := p.end
 		if i == len(panels)-1 {

@@ -339,23 +339,3 @@ func TestStoryOfALateFaultBeginsWithTheWorkThatItMet(t *testing.T) {
 		t.Errorf("the axis runs from %v to %v: %s", from, to, s.Describe(end))
 	}
 }
-
-// A pause must not look shorter beside its repair, whose rejected write needs room for a label.
-func TestThumbnailsOfAPairHaveOneScale(t *testing.T) {
-	x := challengesIn(roundsLesson())
-	fencing := x[len(x)-1]
-	runs := []timechart.Run{storyRun(&x[len(x)-2].Solved, ""), storyRun(&fencing.Solved, "")}
-	lane := regexp.MustCompile(`<[^>]*class="lane"[^>]*>`)
-	var lanes [2]string
-	for i := range lanes {
-		story := &timechart.Story{Words: english(), Runs: runs, FirstOnly: i == 0}
-		svg := string(story.Picture(170, timechart.ThumbnailHeight, draw.Options{ID: "t"}).SVG())
-		if rejected := strings.Contains(svg, "blocked-tag"); rejected == story.FirstOnly {
-			t.Errorf("thumbnail %d shows the wrong run: %s", i, svg)
-		}
-		lanes[i] = lane.FindString(svg)
-	}
-	if lanes[0] == "" || lanes[0] != lanes[1] {
-		t.Errorf("the break's lane is %q, and the repair's %q", lanes[0], lanes[1])
-	}
-}

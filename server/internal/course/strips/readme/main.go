@@ -1,0 +1,58 @@
+// Command readme draws the picture at the top of the README: the story of the first card of the
+// rounds, above its strips.
+//
+//	go run ./server/internal/course/strips/readme > web/readme/shop.svg
+package main
+
+import (
+	"context"
+	"log"
+	"os"
+
+	"lockstep/lessons"
+	"lockstep/server/internal/course/rounds"
+	"lockstep/server/internal/course/strips"
+	"lockstep/server/lesson"
+	"lockstep/sim/lock"
+	"lockstep/sim/scenario"
+	"lockstep/sim/world"
+	"lockstep/web/draw"
+	"lockstep/web/phrase"
+	"lockstep/web/style"
+)
+
+func main() {
+	svg, err := drawSheet()
+	if err == nil {
+		_, err = os.Stdout.Write(svg)
+	}
+	if err != nil {
+		log.Fatal(err)
+	}
+}
+
+func drawSheet() (_ []byte, err error) {
+	catalogs := make(map[string]phrase.Catalog)
+	for _, lang := range phrase.Languages {
+		if catalogs[lang], err = lessons.Phrases(lessons.FS, lang); err != nil {
+			return nil, err
+		}
+	}
+	library, err := scenario.Open(lessons.FS)
+	if err != nil {
+		return nil, err
+	}
+	course, err := lesson.Load(lessons.FS, lesson.Options{Phrases: catalogs, Source: lock.Source, BuiltIn: lessons.FS, Defer: new(lesson.Deferral)})
+	if err != nil {
+		return nil, err
+	}
+	engine := world.NewEngine()
+	defer engine.Close()
+	x, layout := rounds.Front(course, "en").Rounds[0].Challenges[1], strips.Layouts["wide"]
+	layout.Height = 390
+	sheet := strips.ForCard(catalogs["en"], x, 0, layout)
+	if err := sheet.Load(context.Background(), &strips.Cache{Play: strips.OnEngine(library, engine)}); err != nil {
+		return nil, err
+	}
+	return sheet.Picture(x.Control.Initial, draw.Options{Lang: "en", ID: x.Run.Scenario}).Standalone(style.Scene()), nil
+}
