@@ -7,7 +7,7 @@ import "lockstep/sim/trace"
 func (s *story) step(c *client, e *trace.Event) {
 	info := s.st.Client(trace.ClientID(e.Who))
 	switch {
-	case info == nil || s.live:
+	case info == nil || s.live || s.shop != nil: // a shop never introduces the steps
 	case e.Phase == trace.PhaseReadClock:
 		c.spelled = !s.stepsBegun && info.Lock == trace.LockRedlock && info.Profile == "" && len(info.Nodes) > 1
 		s.stepsBegun = true

@@ -39,7 +39,7 @@ func (f *Frame) offer(t Target) {
 	if n := f.st.Node(trace.NodeID(t.Thing.Name)); t.Thing.Kind == thing.Node && n != nil && n.Role == trace.RoleSentinel && !f.o.Wide {
 		own := f.boxes[t.Thing.Name]
 		at = point{own.x + 15, own.midY()} // in place of its icon, because its name fills the rest
-	} else if at = f.spot(w, offerHeight, at); verb != "" && t.Thing.Kind != thing.Msg && math.Abs(at.x-b.midX()) > (b.w-w)/2+maxOverhang {
+	} else if at = f.spot(w, offerHeight, at); verb != "" && t.Thing.Kind != thing.Msg && (math.Abs(at.x-b.midX()) > (b.w-w)/2+maxOverhang || at.y+offerHeight/2 < b.y) {
 		at = f.spot(w, offerHeight, point{b.right() + 2 - w/2, b.y + b.h + 4}, point{b.x - 2 + w/2, b.y - 4})
 	}
 	f.take(centered(at, w, offerHeight))
