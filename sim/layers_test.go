@@ -20,7 +20,7 @@ var layers = []struct {
 	{"simulator", []string{"sim"}},
 	{"text", []string{"web", "lessons", "docs", "internal/faultanswer", "internal/playerphrases", "internal/playground", "internal/samplefile", "internal/textwidth"}},
 	{"playback", []string{"internal/picture/beats", "internal/picture/pacing", "web/player"}},
-	{"pictures", []string{"internal/picture", "web/scene", "web/spacetime", "web/readme"}},
+	{"pictures", []string{"internal/picture", "web/scene", "web/spacetime"}},
 	{"browser", []string{"wasm"}},
 
 	{"connections", inServer("remote turns pace farewell", "wsconn ratelimit lograte redisconn recovery caller errno")},

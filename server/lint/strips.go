@@ -4,10 +4,7 @@ import (
 	"fmt"
 
 	"lockstep/server/internal/course/strips"
-	"lockstep/server/internal/horizon"
 	"lockstep/server/lesson"
-	"lockstep/sim/run"
-	"lockstep/sim/trace"
 )
 
 // stripMistakes plays a challenge's control for each card that wins. A card that fails at another
@@ -17,7 +14,7 @@ func (c *checker) stripMistakes(x *lesson.Challenge, played []playedMove) (mista
 		if x.Control == nil || !m.won || m.IsTap() {
 			continue
 		}
-		strip, err := strips.Compute(x.Control, m.Run, c.playStrip)
+		strip, err := strips.Compute(x.Control, m.Run, strips.OnEngine(c.library, c.engine))
 		if err != nil {
 			mistakes = append(mistakes, fmt.Sprintf("the control fails with the card %q: %v", m.Name, err))
 		} else if i := strip.FirstBad(x.Control); i >= 0 {
@@ -25,15 +22,4 @@ func (c *checker) stripMistakes(x *lesson.Challenge, played []playedMove) (mista
 		}
 	}
 	return mistakes
-}
-
-// playStrip plays a run as far as the server does for a strip.
-func (c *checker) playStrip(r *run.Run, read func([]trace.Event)) (err error) {
-	c.engine.StopEarly(horizon.AfterWrites, func() {
-		var events []trace.Event
-		if events, err = c.library.Play(c.engine, r, 0); err == nil {
-			read(events)
-		}
-	})
-	return err
 }

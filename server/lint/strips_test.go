@@ -11,7 +11,8 @@ import (
 const draggedChallenge = "```challenge" + `
 id: wait
 kind: repair
-scenario: late-charge
+scenario: first-lock
+params: {lock.retries: none, faults: "[{at: 100ms, pause: {client: A, for: 12s}}]"}
 ask: Charge once.
 goal: never(double-charge)
 allow: []

@@ -13,7 +13,8 @@ import (
 const draggedRounds = "# Our game\n\n## Wait\n\n```challenge" + `
 id: wait
 kind: repair
-scenario: late-charge
+scenario: S1.D
+params: {lock.ttl: 10s, clients.A.work.takes: 1s, faults: "[{at: 100ms, pause: {client: A, for: 12s}}]"}
 detail: keys
 ask: Charge once.
 goal: never(double-charge)

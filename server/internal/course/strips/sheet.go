@@ -75,6 +75,7 @@ func (s *Sheet) Load(ctx context.Context, cache *Cache) (err error) {
 			return err
 		}
 	}
+	s.layout.Height -= int(max(s.storyArea().H-maxStoryHeight, 0) / px)
 	s.fitAxis()
 	return nil
 }
@@ -112,6 +113,8 @@ const (
 	stripGap     = 3 * px
 	nameGap      = overhang + 5*px
 	maxNameWidth = 120 * px
+
+	maxStoryHeight = 295 * px // a story would only add a gap above the strips
 )
 
 // storyArea returns the part of the picture above the strips.

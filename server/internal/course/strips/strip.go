@@ -16,7 +16,9 @@ import (
 	"lockstep/server/internal/horizon"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
+	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
+	"lockstep/sim/world"
 	"lockstep/web/phrase"
 	"lockstep/web/wire"
 )
@@ -24,6 +26,19 @@ import (
 // A Player simulates a run, at least as far as [horizon.AfterWrites] requires. The events are valid
 // only during the call of read.
 type Player func(r *run.Run, read func([]trace.Event)) error
+
+// OnEngine returns a Player that uses one engine, and so is not safe for concurrent use.
+func OnEngine(library *scenario.Library, engine *world.Engine) Player {
+	return func(r *run.Run, read func([]trace.Event)) (err error) {
+		engine.StopEarly(horizon.AfterWrites, func() {
+			var events []trace.Event
+			if events, err = library.Play(engine, r, 0); err == nil {
+				read(events)
+			}
+		})
+		return err
+	}
+}
 
 // A Strip is a run at every position of a control. It has no words, so all languages share it.
 type Strip struct {

@@ -19,12 +19,10 @@ import (
 	"lockstep/internal/testing/coursetest"
 	"lockstep/server/internal/course/repairs"
 	"lockstep/server/internal/course/rounds"
-	"lockstep/server/internal/horizon"
 	"lockstep/sim/because"
-	"lockstep/sim/trace"
+	"lockstep/sim/world"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
-	"lockstep/web/verdict"
 )
 
 // summary lists a strip's zones, each with its first value.
@@ -58,7 +56,7 @@ func eachSheet(t testing.TB, game *rounds.Game, cache *Cache, layout Layout, vis
 }
 
 func TestBuiltInStrips(t *testing.T) {
-	cache := &Cache{Play: player(t, horizon.AfterWrites)}
+	cache := &Cache{Play: player(t)}
 
 	t.Run("zones", func(t *testing.T) {
 		const (
@@ -82,7 +80,8 @@ func TestBuiltInStrips(t *testing.T) {
 	})
 
 	t.Run("complete runs", func(t *testing.T) {
-		play, checked := player(t, nil), make(map[*Strip]bool)
+		engine, checked := world.NewEngine(), make(map[*Strip]bool)
+		defer engine.Close()
 		eachSheet(t, builtInGame(t, "en"), cache, Layouts["short"], func(name string, s *Sheet) {
 			row := s.rows[s.own]
 			if checked[row.strip] {
@@ -90,14 +89,13 @@ func TestBuiltInStrips(t *testing.T) {
 			}
 			checked[row.strip] = true
 			for i, p := range row.strip.positions {
-				err := play(s.control.Vary(row.Run, i), func(events []trace.Event) {
-					stopped := faultanswer.OrVerdict(s.words, because.Pointers(events), verdict.Verdict{}).Class == faultanswer.Stopped
-					if s.control.Judge(events) != p.outcome || stopped != (p.answer.Class != "") {
-						t.Errorf("%s at %v: the complete run has another outcome", name, s.control.Values[i])
-					}
-				})
+				events, err := coursetest.Library(t).Play(engine, s.control.Vary(row.Run, i), 0)
 				if err != nil {
 					t.Fatal(err)
+				}
+				answer, _ := faultanswer.Of(s.words, because.Pointers(events))
+				if s.control.Judge(events) != p.outcome || (answer.Class == faultanswer.Stopped) != (p.answer.Class != "") {
+					t.Errorf("%s at %v: the complete run has another outcome", name, s.control.Values[i])
 				}
 			}
 		})
@@ -161,7 +159,7 @@ func checkLabels(t *testing.T, name, svg string, layout Layout) {
 
 // BenchmarkStrips computes and draws every built-in strip, and reports the largest reply.
 func BenchmarkStrips(b *testing.B) {
-	game, play, largest := builtInGame(b, "en"), player(b, horizon.AfterWrites), 0
+	game, play, largest := builtInGame(b, "en"), player(b), 0
 	for b.Loop() {
 		eachSheet(b, game, &Cache{Play: play}, Layouts["wide"], func(_ string, s *Sheet) {
 			var reply bytes.Buffer

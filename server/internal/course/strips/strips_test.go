@@ -13,7 +13,6 @@ import (
 	"lockstep/internal/testing/coursetest"
 	"lockstep/lessons"
 	"lockstep/server/internal/course/rounds"
-	"lockstep/server/internal/horizon"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
 	"lockstep/sim/run"
@@ -35,24 +34,15 @@ func builtInGame(t testing.TB, lang string) *rounds.Game {
 	return rounds.Front(course, lang)
 }
 
-// player plays runs up to a horizon, which may be nil.
-func player(t testing.TB, until horizon.Func) Player {
-	library, engine := coursetest.Library(t), world.NewEngine()
+func player(t testing.TB) Player {
+	engine := world.NewEngine()
 	t.Cleanup(engine.Close)
-	return func(r *run.Run, read func([]trace.Event)) (err error) {
-		engine.StopEarly(until, func() {
-			var events []trace.Event
-			if events, err = library.Play(engine, r, 0); err == nil {
-				read(events)
-			}
-		})
-		return err
-	}
+	return OnEngine(coursetest.Library(t), engine)
 }
 
 func TestAWrongCardDoesNotShowTheSolutionsStrip(t *testing.T) {
 	x, say := builtInGame(t, "en").Rounds[0].Challenges[1], coursetest.Phrases(t, "en")
-	cache := &Cache{Play: player(t, horizon.AfterWrites)}
+	cache := &Cache{Play: player(t)}
 	for _, c := range []struct {
 		card         int
 		layout, want string
@@ -87,7 +77,7 @@ func TestASliderMustMoveAFault(t *testing.T) {
 		r.Params = append(r.Params[:len(r.Params):len(r.Params)], run.Param{Name: "lock.ttl", Value: c.Values[i].String()})
 		return &r
 	}
-	if _, err := Compute(&c, x.Run, player(t, horizon.AfterWrites)); err == nil || !strings.Contains(err.Error(), "lock.ttl moves no fault") {
+	if _, err := Compute(&c, x.Run, player(t)); err == nil || !strings.Contains(err.Error(), "lock.ttl moves no fault") {
 		t.Errorf("got %v", err)
 	}
 }

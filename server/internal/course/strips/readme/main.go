@@ -48,9 +48,8 @@ func drawSheet() (_ []byte, err error) {
 	}
 	engine := world.NewEngine()
 	defer engine.Close()
-	x, layout := rounds.Front(course, "en").Rounds[0].Challenges[1], strips.Layouts["wide"]
-	layout.Height = 390
-	sheet := strips.ForCard(catalogs["en"], x, 0, layout)
+	x := rounds.Front(course, "en").Rounds[0].Challenges[1]
+	sheet := strips.ForCard(catalogs["en"], x, 0, strips.Layouts["wide"])
 	if err := sheet.Load(context.Background(), &strips.Cache{Play: strips.OnEngine(library, engine)}); err != nil {
 		return nil, err
 	}
