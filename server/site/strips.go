@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"log/slog"
 	"net/http"
 	"strconv"
 	"strings"
@@ -27,6 +28,7 @@ type stripsAPI struct {
 	strips  *strips.Cache
 	replies *pageCache
 	errors  *errorPages
+	log     *slog.Logger
 }
 
 // lender is a [Runs] that can stop a run early, and keep it out of its cache.
@@ -123,8 +125,10 @@ func (a *stripsAPI) serveTable(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	a.serve(w, r, "image/svg+xml", func() ([]byte, error) {
-		if err := table.Load(r.Context(), a.strips); err != nil {
-			return nil, err
+		if err := table.Load(r.Context(), a.strips); r.Context().Err() != nil {
+			return nil, r.Context().Err()
+		} else if err != nil { // a fault may not apply to every design, as when it names a node
+			a.log.Warn("site: a cell of the ending's table stays empty", "lesson", r.PathValue("slug"), "err", err)
 		}
 		picture := table.Picture(layout, !isFile, draw.Options{Lang: langOf(r), ID: "table"})
 		if !isFile {

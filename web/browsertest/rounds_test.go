@@ -225,3 +225,28 @@ func TestLanesShowTheStoryOfTheLastFault(t *testing.T) {
 	g.clickOn("#stage [data-do=undo]")
 	b.wait(`document.querySelector(".host .scene-motion") && !document.querySelector("#stage[data-lanes]")`)
 }
+
+// BenchmarkDraggedFrame compares a step of the handle with only swapping the same pictures.
+func BenchmarkDraggedFrame(b *testing.B) {
+	f, page := serve(b), blankTab(b, screen{width: 1366, height: 768, reducedMotion: true})
+	page.navigate(f.address + roundsPath[1:] + "keep-the-lock")
+	page.waitInViewport(shownSheet + " .handle")
+	var dragged, swapped float64
+	for b.Loop() {
+		times := eval[[2]float64](page, `(async () => {
+			const input = document.querySelector(".strips input"), picture = input.nextElementSibling;
+			const {positions} = await (await fetch(document.querySelector(".goal:not([hidden])").dataset.strips + "start/wide")).json();
+			const steps = [i => { input.value = i; input.dispatchEvent(new Event("input", {bubbles: true})); }, i => { picture.innerHTML = positions[i].svg; }];
+			const times = [0, 0];
+			for (const i of positions.keys()) for (const kind of [i % 2, 1 - i % 2]) {
+				const start = performance.now();
+				steps[kind](i);
+				picture.getBoundingClientRect();
+				times[kind] += performance.now() - start;
+			}
+			return times;
+		})()`)
+		dragged, swapped = dragged+times[0], swapped+times[1]
+	}
+	b.ReportMetric(dragged/swapped, "x-swap")
+}
