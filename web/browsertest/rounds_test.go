@@ -179,7 +179,7 @@ func TestDraggingTheFault(t *testing.T) {
 		t.Helper()
 		b.wait(fmt.Sprintf(`document.querySelector(".strips input").getAttribute("aria-valuetext") === %q`, text))
 	}
-	hears("8.5\u00a0s, Sold twice")
+	hears("8.5 s, Sold twice")
 	const state = `JSON.stringify([document.querySelector("#stage").dataset.shown, document.querySelector("#stage").dataset.phase, location.hash,
 		Object.entries(localStorage).sort(), performance.getEntriesByType("resource").filter(e => e.name.includes("/strips/")).length])`
 	b.waitPaint()
@@ -190,7 +190,7 @@ func TestDraggingTheFault(t *testing.T) {
 	for _, x := range []float64{handle.X - 40, handle.X - 100, 10} {
 		b.dispatchTouch(input.DispatchTouchEventTypeTouchMove, point{X: x, Y: handle.Y})
 	}
-	hears("0.25\u00a0s, Stock correct")
+	hears("0.25 s, Stock correct")
 	b.dispatchTouch(input.DispatchTouchEventTypeTouchEnd)
 	if b.exists(".strips .overlap") {
 		t.Error("a short delay has two holders")
@@ -199,7 +199,7 @@ func TestDraggingTheFault(t *testing.T) {
 	eval[bool](b, `document.querySelector(".strips input").focus(), true`)
 	b.press(kb.End)
 	b.press(kb.ArrowLeft)
-	hears("9.25\u00a0s, Sold twice")
+	hears("9.25 s, Sold twice")
 	b.waitInViewport(shownSheet + " .overlap")
 	if after := eval[string](b, state); after != before {
 		t.Errorf("dragging changed the attempt, or made a request:\n%s\n%s", before, after)
