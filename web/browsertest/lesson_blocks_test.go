@@ -98,8 +98,8 @@ func testQuestionInput(t *testing.T, f *frontend) {
 			device.choose(b, "#some [value='0']")
 			device.choose(b, "#some [value='2']")
 			check("some")
-			b.waitFeedback("some", "At least one more answer is correct.")
-			if b.count("#some .option-true") != 1 {
+			b.waitFeedback("some", "✗ Not quite")
+			if b.count("#some .option-true") != 1 || !strings.Contains(b.feedback("some"), "At least one more answer is correct.") {
 				t.Error("a first miss has marked the option that was left out")
 			}
 			check("some") // try again
