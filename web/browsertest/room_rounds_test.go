@@ -146,7 +146,7 @@ func TestPresentHasFewControlsAndFitsALaptop(t *testing.T) {
 	t.Parallel()
 	p := openHall(t).presenter
 	p.emulate(screen{width: 1366, height: 768})
-	const controls = `[...document.querySelectorAll("a, button, input, select, summary")].filter((e) => e.checkVisibility() && !e.closest(".stage")).length`
+	const controls = `[...document.querySelector("main").querySelectorAll("a, button, input, select, summary")].filter((e) => e.checkVisibility() && !e.closest(".stage")).length`
 	p.wait(controls + ` === 11 && [document.documentElement, document.querySelector(".room-side")].every((e) => e.scrollHeight <= e.clientHeight)`)
 	p.clickRoomAction("layout")
 	p.reload()

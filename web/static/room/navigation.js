@@ -6,7 +6,8 @@ import { addressOf, currentSlide, showsText, slides } from "./outline.js";
 import { locate, timeOf } from "./position.js";
 import { inExtraScene, inRoomScene, onScene } from "./scene.js";
 import { snapshot, viewerReady } from "./snapshot.js";
-import { act, onChange, state } from "./state.js";
+import { send } from "./socket.js";
+import { onChange, report, state } from "./state.js";
 import { ownPart, steps } from "./talk.js";
 
 /** @typedef {import("./talk.js").Step} Step */
@@ -48,7 +49,10 @@ function summary() {
  */
 export async function step(command) {
   const before = summary();
-  if (!await act(command)) return false;
+  const refusal = await send(command).then(() => "", ({ message }) => message);
+  const isMoot = command.do === "poll-end" && refusal === "no-poll"; // a ballot also ends by itself
+  report(isMoot ? "" : refusal);
+  if (refusal && !isMoot) return false;
   await until(() => summary() !== before);
   return true;
 }
