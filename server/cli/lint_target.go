@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"lockstep/server/internal/course/talks"
 	"lockstep/server/internal/course/userfiles"
 )
 
@@ -53,7 +54,7 @@ func findLintTarget(arg string) (t lintTarget, err error) {
 		return lintTarget{root: arg}, nil
 	case userfiles.IsYAML(arg) && filepath.Base(filepath.Dir(abs)) == "scenarios":
 		return lintTarget{root: filepath.Join(arg, "..", ".."), only: "scenarios/" + info.Name()}, nil
-	case userfiles.IsYAML(arg):
+	case userfiles.IsYAML(arg) && info.Name() != talks.File:
 		return t, usagef("%s is not in a lessons/scenarios folder; move it there, or check it with lockstep run", escape(arg))
 	}
 	return lintTarget{root: filepath.Dir(arg), only: info.Name()}, nil
