@@ -142,7 +142,7 @@ func (t *teaching) announce(out io.Writer, data string, s *services) {
 	case t.List == nil:
 		say("Phones cannot join, because --addr names only this computer. To let them, use --addr :%d.", t.Port)
 	default:
-		say("Phones cannot join yet, because this computer has no network. Join their Wi-Fi or a hotspot, and reload the page.")
+		say("Phones cannot join yet, because Lockstep found no network. Join their Wi-Fi or a hotspot and reload the page, or give this computer's address with --public-url.")
 	}
 	if former := t.Former(); former != "" {
 		say("The address was %s last time, and phones remember their class per address. To keep one address, give a stable name with --public-url.", former)

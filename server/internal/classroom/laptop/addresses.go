@@ -36,8 +36,9 @@ func Addresses() []Address {
 		}
 		addrs, _ := i.Addrs()
 		for _, a := range addrs {
-			if prefix, err := netip.ParsePrefix(a.String()); err == nil {
-				list = append(list, Address{prefix.Addr(), i.Name, i.Flags&net.FlagPointToPoint != 0})
+			if network, ok := a.(*net.IPNet); ok {
+				ip, _ := netip.AddrFromSlice(network.IP) // rank drops an invalid one
+				list = append(list, Address{ip.Unmap(), i.Name, i.Flags&net.FlagPointToPoint != 0})
 			}
 		}
 	}
