@@ -120,7 +120,7 @@ func (p *teachPage) serveForm(w http.ResponseWriter, r *http.Request) {
 		}
 	case p.isInstructor(r):
 		p.laptop.Choose(r.PostFormValue("address")) // if the computer has lost that address, the page shows the others
-		seeOther(w, "teach#teach-address") // the list keeps the focus
+		seeOther(w, "teach#teach-address")          // the list keeps the focus
 		return
 	}
 	p.errors.serve(w, r, http.StatusForbidden)
