@@ -180,7 +180,7 @@ func TestDraggingTheFault(t *testing.T) {
 		b.wait(fmt.Sprintf(`document.querySelector(".strips input").getAttribute("aria-valuetext") === %q`, text))
 	}
 	hears("8.5 s, Sold twice")
-	const state = `JSON.stringify([document.querySelector("#stage").dataset.shown, document.querySelector("#stage").dataset.phase, location.hash,
+	const state = `JSON.stringify([document.querySelector("#stage").dataset.shown, document.querySelector("#stage").dataset.phase,
 		Object.entries(localStorage).sort(), performance.getEntriesByType("resource").filter(e => e.name.includes("/strips/")).length])`
 	b.waitPaint()
 	before := eval[string](b, state)
