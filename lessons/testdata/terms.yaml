@@ -6,9 +6,6 @@
 - concept: acquire and release
   ms: {use: melepaskan, avoid: '\b(pemerolehan|pelepasan)'}
   zh: {use: 释放锁, avoid: 释放所有节点}
-- concept: race condition
-  ms: {use: race condition, avoid: '\bperlumbaan'}
-  zh: {use: 竞态}
 - concept: expire
   ms: {use: luput, avoid: '\btamat tempoh'}
   zh: {use: 过期}
