@@ -60,7 +60,7 @@ fault-answer.read.follows: "{nodes} mula mengikut {detail}"
 fault-answer.read.detached: "{nodes} berhenti mengikut {detail}"
 fault-answer.read.link-down: "pautan {nodes} ke {detail} terputus"
 livepage.loaded: "{nodes} memuatkan key daripada cakera."
-livepage.lost-release: "{who} ditolak kerana pelepasan kunci oleh {with} tidak sampai ke {nodes}. Key {with} kekal di situ sehingga luput."
+livepage.lost-release: "{who} ditolak kerana perintah {with} untuk melepaskan kunci tidak sampai ke {nodes}. Key {with} kekal di situ sehingga luput."
 
 # Why a demo cannot go on.
 livepage.step.impasse: "Baiki pelayan, atau mula semula."
