@@ -12,8 +12,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"lockstep/server/internal/classroom/roomlog"
+	"lockstep/server/internal/course/phrasescript"
 	"lockstep/server/internal/course/userfiles"
-	"lockstep/server/internal/phrasescript"
 	"lockstep/server/internal/redisconn"
 	"lockstep/server/internal/storage/redisstore"
 	"lockstep/server/store"

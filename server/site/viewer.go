@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strings"
 
-	"lockstep/server/internal/phrasescript"
+	"lockstep/server/internal/course/phrasescript"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/wire"
