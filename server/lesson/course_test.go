@@ -139,6 +139,7 @@ var externalDurations = map[string]map[string]string{
 	"thundering-herds":       {"20s": "the samples' jitter", "13.7s": "a mean over seeds, in package program's tests", "0.6s": "another mean", "1.7s": "another mean", "1.0s": "another mean", "0.9s": "another mean"},
 	"streams":                {"500ms": "the samples' idle time", "60s": "Redis's default limit for a subscriber's buffer", "100s": "how long XADD remembers an id"},
 	"when-redlock-breaks":    {"9.903s": "10.002 s, by a clock that runs 1 % fast"},
+	"redlock-in-five-steps":  {"9.89s": "the worked subtraction, for an attempt of 8 ms"},
 }
 
 // Every duration in a lesson's prose comes from one of its scenes or is listed in
