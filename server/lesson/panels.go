@@ -37,7 +37,9 @@ func (figureView) Speeds() []string {
 var panels = template.Must(template.New("panels").Parse(`
 {{- define "buttons"}}
 {{- range .Controls}}
-<button class="btn{{if .Main}} btn-main{{end}}" type="button" data-do="{{.Do}}" aria-label="{{$.ShortcutLabel .Do}}" aria-keyshortcuts="{{.Keys}}" title="{{$.ShortcutLabel .Do}}" disabled><svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path{{if .Main}} class="solid"{{end}} d="{{.Icon}}"/></svg>{{if .Main}}<span class="text" data-part="label">{{$.Say "figure.play"}}</span>{{end}}</button>
+<button class="btn{{if .Main}} btn-main{{end}}" type="button" data-do="{{.Do}}" aria-label="{{$.ShortcutLabel .Do}}" aria-keyshortcuts="{{.Keys}}" title="{{$.ShortcutLabel .Do}}" disabled>
+{{- ""}}<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path{{if .Main}} class="solid"{{end}} d="{{.Icon}}"/></svg>
+{{- if .Main}}<span class="text" data-part="label">{{$.Say "figure.play"}}</span>{{end}}</button>
 {{- end}}
 {{- end}}
 {{- define "speed"}}<label class="speed"><span>{{.Say "figure.speed"}}</span> <select data-part="speed" aria-label="{{.ShortcutLabel "speed"}}" title="{{.ShortcutLabel "speed"}}" disabled>

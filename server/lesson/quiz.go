@@ -272,5 +272,8 @@ var quizHTML = template.Must(template.Must(questionTemplates.Clone()).New("quiz"
 {{- end}}
 </div>
 {{template "check" .}}{{template "answers" .}}{{end}}</section>
-{{- define "move"}}<button class="btn" type="button" data-do="up" aria-label="{{.Say "lesson.up"}}" title="{{.Say "lesson.up"}}" disabled><svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M3 10.5 8 5.5l5 5"/></svg></button><button class="btn" type="button" data-do="down" aria-label="{{.Say "lesson.down"}}" title="{{.Say "lesson.down"}}" disabled><svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M3 5.5l5 5 5-5"/></svg></button>{{end}}
+{{- define "move"}}<button class="btn" type="button" data-do="up" aria-label="{{.Say "lesson.up"}}" title="{{.Say "lesson.up"}}" disabled>
+{{- ""}}<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M3 10.5 8 5.5l5 5"/></svg></button>
+{{- ""}}<button class="btn" type="button" data-do="down" aria-label="{{.Say "lesson.down"}}" title="{{.Say "lesson.down"}}" disabled>
+{{- ""}}<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M3 5.5l5 5 5-5"/></svg></button>{{end}}
 `))

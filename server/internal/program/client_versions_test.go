@@ -59,7 +59,7 @@ func TestProjectChoosesVersions(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			tt.files[".git"] = ""
-			program := check(bundle.Pack(filepath.Join(tt.files.write(t), "main.js"), jsruntime.AlwaysBuiltin))
+			program := check(bundle.Pack(filepath.Join(tt.files.write(t), "main.js"), nil, jsruntime.AlwaysBuiltin))
 			imported, declared := check(bundle.Decode(program)).ProjectClients()
 			if got := fmt.Sprint(imported, " ", declared); got != tt.clients {
 				t.Errorf("got the clients %s, want %s", got, tt.clients)
@@ -77,7 +77,7 @@ func TestSubstitutions(t *testing.T) {
 		"main.js":      `require("ioredis"); require("redlock"); require("@upstash/redis")`,
 		"package.json": `{"dependencies": {"ioredis": "^4.28.0", "redlock": "^3.1.2", "redis": "^2.8.0", "@upstash/redis": "^1.20.0"}}`,
 	}.write(t)
-	files := check(bundle.Decode(check(bundle.Pack(filepath.Join(dir, "main.js"), jsruntime.AlwaysBuiltin))))
+	files := check(bundle.Decode(check(bundle.Pack(filepath.Join(dir, "main.js"), nil, jsruntime.AlwaysBuiltin))))
 	const imported = "{ioredis 4 ioredis 5} %s{redlock 3 redlock 4}"
 	if got, want := fmt.Sprint(files.Substitutions()), "["+fmt.Sprintf(imported, "")+"]"; got != want {
 		t.Errorf("got %s, want %s", got, want)

@@ -65,7 +65,7 @@ func (p *Pool) Play(r *scenario.ProgramRun) ([]trace.Event, error) {
 	return decodeEvents(result)
 }
 
-// Pack is [bundle.PackCaller] in a worker, where a file that exhausts the parser is refused. It
+// Pack is [bundle.Pack] in a worker, where a file that exhausts the parser is refused. It
 // reads files, so the path must come from the user of this computer.
 func (p *Pool) Pack(entry string, lockFiles ...string) (program string, err error) {
 	if entry, err = filepath.Abs(entry); err != nil {

@@ -55,7 +55,7 @@ func memoryLimitError() *run.ProgramError {
 type request struct {
 	Run       *scenario.ProgramRun
 	Pack      string
-	LockFiles []string // see [bundle.PackCaller]
+	LockFiles []string // see [bundle.Pack]
 
 	Background bool // see [NewBackgroundPool]
 }
@@ -138,7 +138,7 @@ func (r *request) maxGrowth() uint64 {
 func pack(entry string, lockFiles []string) (result response) {
 	var err error
 	withCompileLimits(maxCompileTime, func(renew func()) {
-		result.Program, err = bundle.PackCaller(entry, lockFiles, func(specifier string) bool {
+		result.Program, err = bundle.Pack(entry, lockFiles, func(specifier string) bool {
 			renew() // the time limit is for one file, not for the whole project
 			return jsruntime.AlwaysBuiltin(specifier)
 		})

@@ -39,7 +39,7 @@ type Result struct {
 	Run     run.Run
 	Events  []trace.Event // nil if the program did not compile or was stopped, and for a check of requirements
 	Problem *Problem
-	Passed  bool // set by Grade
+	Passed  bool // set by [Grader.Grade]
 
 	Swept    int                   // how many runs the check's sweep played
 	Injected *faultsweep.Injection // the fault of the sweep that Run failed under, or nil
@@ -89,26 +89,6 @@ func firstProblem(events []trace.Event, mayThrow []string) *Problem {
 		}
 	}
 	return nil
-}
-
-// Grade runs source through checks that name no requirements, in order. It stops after a run
-// without a trace, so a runaway program uses its limits on only one check.
-func Grade(play Player, checks []lesson.Check, source string) ([]Result, error) {
-	var results []Result
-	swept := 0
-	for _, check := range checks {
-		if len(check.Requires) > 0 {
-			return nil, errors.New("grading: a check with requirements needs a Grader")
-		}
-		result, err := grade(play, check, source, maxSweptRuns-swept)
-		if err != nil {
-			return nil, err
-		}
-		if results, swept = append(results, result), swept+result.Swept; result.DidNotRun() {
-			break
-		}
-	}
-	return results, nil
 }
 
 // grade runs source through one check, whose sweep may play at most budget runs.

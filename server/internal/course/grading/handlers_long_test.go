@@ -87,7 +87,7 @@ func testAnswers(t *testing.T, play grading.Player, phrases map[string]phrase.Ca
 		t.Errorf("%s needs a second correct answer and at least one wrong one", folder)
 	}
 	t.Run("starter", func(t *testing.T) {
-		if i, result := firstRejection(play, x, x.Starter, 0); i < 0 || result.Problem != nil {
+		if i, result := firstRejection(t, play, x, x.Starter, 0); i < 0 || result.Problem != nil {
 			t.Errorf("it must fail by its behavior; it fails check %d with the problem %+v", i+1, result.Problem)
 		}
 	})
@@ -106,7 +106,7 @@ func testAnswers(t *testing.T, play grading.Player, phrases map[string]phrase.Ca
 // seed, so that they also vary the latencies and the program's random numbers.
 func testCorrectAnswer(t *testing.T, play grading.Player, c phrase.Catalog, x *lesson.Exercise, a answerFile) {
 	accept := func(source string, seed uint64) {
-		if i, result := firstRejection(play, x, source, seed); i >= 0 {
+		if i, result := firstRejection(t, play, x, source, seed); i >= 0 {
 			t.Fatalf("check %d rejects it with seed %d: %+v %+v\n%s", i+1, result.Run.Seed, result.Problem, feedback.Explain(c, x.Checks[i].Goal, result), source)
 		}
 	}
@@ -122,14 +122,14 @@ var unsaid = regexp.MustCompile(`\{[a-z]+\}|\b(feedback|verdict|goal)\.[a-z]`)
 
 func testWrongAnswer(t *testing.T, play grading.Player, phrases map[string]phrase.Catalog, x *lesson.Exercise, a answerFile) {
 	i := a.fails - 1
-	result := must(grading.Grade(play, x.Checks[i:i+1], a.source))[0]
+	result := must(new(grading.Grader).Grade(t.Context(), play, x.Checks[i:i+1], a.source))[0]
 	if result.Passed {
-		other, _ := firstRejection(play, x, a.source, 0)
+		other, _ := firstRejection(t, play, x, a.source, 0)
 		t.Fatalf("it passes check %d; the first check that rejects it is %d (0 for none)", a.fails, other+1)
 	}
 	for _, source := range paddings(t, a.source) {
-		if must(grading.Grade(play, x.Checks[i:i+1], source))[0].Passed {
-			if other, _ := firstRejection(play, x, source, 0); other < 0 {
+		if must(new(grading.Grader).Grade(t.Context(), play, x.Checks[i:i+1], source))[0].Passed {
+			if other, _ := firstRejection(t, play, x, source, 0); other < 0 {
 				t.Errorf("it passes every check when padded:\n%s", source)
 			}
 		}
@@ -157,10 +157,10 @@ func testWrongAnswer(t *testing.T, play grading.Player, phrases map[string]phras
 
 // firstRejection returns the first check that source fails with its seed increased by
 // offset, or -1.
-func firstRejection(play grading.Player, x *lesson.Exercise, source string, offset uint64) (int, grading.Result) {
+func firstRejection(t *testing.T, play grading.Player, x *lesson.Exercise, source string, offset uint64) (int, grading.Result) {
 	for i, check := range x.Checks {
 		check.Run.Seed += offset
-		if result := must(grading.Grade(play, []lesson.Check{check}, source))[0]; !result.Passed {
+		if result := must(new(grading.Grader).Grade(t.Context(), play, []lesson.Check{check}, source))[0]; !result.Passed {
 			return i, result
 		}
 	}

@@ -51,7 +51,7 @@ func TestSweep(t *testing.T) {
 		{"a refusal after an error", atomic + `; redis.get(key).catch(() => redis.debug("sleep", 0))`, "redis-error", true, "GET"},
 		{"a tolerated error", uncaught, "redis-error", true, ""},
 	} {
-		result, got := must(grading.Grade(play, check(c.fault, c.mayThrow), source(c.body)))[0], ""
+		result, got := must(new(grading.Grader).Grade(t.Context(), play, check(c.fault, c.mayThrow), source(c.body)))[0], ""
 		if result.Injected != nil {
 			got = result.Injected.Site.Name
 		}
@@ -62,7 +62,7 @@ func TestSweep(t *testing.T) {
 
 	// Every run passes here, because the player ignores the faults.
 	var base []trace.Event
-	result := must(grading.Grade(func(r *run.Run) (_ []trace.Event, err error) {
+	result := must(new(grading.Grader).Grade(t.Context(), func(r *run.Run) (_ []trace.Event, err error) {
 		if base == nil {
 			base, err = play(r)
 		}

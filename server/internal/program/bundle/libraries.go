@@ -47,17 +47,6 @@ var libraries = map[string]library{
 	"xtend":               {embedded: []string{"4"}},
 }
 
-// EmbeddedReleases lists every NAME@RELEASE that [Bundle.Library] can return for the runtime to load.
-func EmbeddedReleases() (releases []string) {
-	for name, l := range libraries {
-		for _, release := range l.embedded {
-			releases = append(releases, name+"@"+release)
-		}
-	}
-	slices.Sort(releases)
-	return releases
-}
-
 // Library returns NAME@RELEASE for the embedded package that importing a specifier means, and the
 // path after the package's name. The result is "" for any other package, and for a release that
 // the runtime lacks.

@@ -24,14 +24,11 @@ import (
 // returned as it is. builtin reports whether a specifier is left to the runtime even if
 // it is installed.
 //
+// If the entry calls a lock, lockFiles are the real paths of the files that the lock needs. Unless
+// that is empty, the caller's models, services and loggers are left out.
+//
 // The error is a [*run.ProgramError], or else it is about reading the entry.
-func Pack(entry string, builtin func(specifier string) bool) (string, error) {
-	return PackCaller(entry, nil, builtin)
-}
-
-// PackCaller is like [Pack], for a file that calls a lock. lockFiles are the real paths of the files
-// that the lock needs. Unless that is empty, the caller's models, services and loggers are left out.
-func PackCaller(entry string, lockFiles []string, builtin func(specifier string) bool) (string, error) {
+func Pack(entry string, lockFiles []string, builtin func(specifier string) bool) (string, error) {
 	entry, err := filepath.Abs(entry)
 	if err != nil {
 		return "", err
@@ -77,7 +74,7 @@ func PackCaller(entry string, lockFiles []string, builtin func(specifier string)
 type packer struct {
 	Bundle
 	builtin     func(string) bool
-	lockFiles   []string       // see [PackCaller]
+	lockFiles   []string       // see [Pack]
 	root        string         // the entry's folder
 	paths       []string       // on disk, parallel to Files
 	indexes     map[string]int // by path

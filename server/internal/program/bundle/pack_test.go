@@ -27,7 +27,7 @@ func (c checkout) packed(t testing.TB, entry string) *Bundle {
 			t.Fatal("cannot write", file)
 		}
 	}
-	program, err := Pack(filepath.Join(dir, entry), func(name string) bool { return name == "fs" || name == "lockstep" })
+	program, err := Pack(filepath.Join(dir, entry), nil, func(name string) bool { return name == "fs" || name == "lockstep" })
 	if err != nil {
 		t.Fatal(err)
 	}

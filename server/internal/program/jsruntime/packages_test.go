@@ -3,7 +3,6 @@ package jsruntime
 import (
 	"io/fs"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 
@@ -23,15 +22,9 @@ func TestEmbeddedFiles(t *testing.T) {
 			}
 		}
 	}
-	releases := bundle.EmbeddedReleases()
-	for _, release := range releases {
-		name, series, _ := strings.Cut(release[1:], "@")
-		if version, _ := LibraryVersion(release); !strings.HasPrefix(version, series+".") {
-			t.Errorf("%s%s is embedded as version %q, want %s", release[:1], name, version, series)
-		}
-	}
 	for release := range libraries {
-		if !slices.Contains(releases, release) && !strings.HasPrefix(release+"@", "redlock@") {
+		chosen, _ := (&bundle.Bundle{Aliases: map[string]string{"lock": release}}).Library("lock")
+		if chosen != release && !strings.HasPrefix(release+"@", "redlock@") {
 			t.Errorf("no bundle chooses %s", release)
 		}
 	}

@@ -1,0 +1,22 @@
+package bundle_test
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/internal/testing/testenv"
+	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/jsruntime"
+)
+
+func TestRuntimeEmbedsEveryRelease(t *testing.T) {
+	if _, ok := jsruntime.LibraryVersion("redlock"); !ok {
+		testenv.Missing(t, "the embedded npm packages")
+	}
+	for _, release := range bundle.EmbeddedReleases() {
+		name, series, _ := strings.Cut(release[1:], "@")
+		if version, _ := jsruntime.LibraryVersion(release); !strings.HasPrefix(version, series+".") {
+			t.Errorf("%s%s is embedded as version %q, want %s", release[:1], name, version, series)
+		}
+	}
+}
