@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -46,9 +47,12 @@ func TestReadOnlyDatabaseIsAStartupError(t *testing.T) {
 }
 
 func TestServeFlagsHaveVariablesAndShowDefaults(t *testing.T) {
-	for _, f := range kong.Must(new(serveCommand), kong.NoDefaultHelp()).Model.Flags {
-		wantContains(t, strings.Join(f.Envs, " "), "LOCKSTEP_"+strings.ToUpper(strings.ReplaceAll(f.Name, "-", "_")))
-		wantContains(t, f.Help, f.Default)
+	nodes := kong.Must(new(commands), kong.NoDefaultHelp(), kong.Vars{"version": ""}).Model.Children
+	for _, name := range []string{"serve", "teach"} {
+		for _, f := range nodes[slices.IndexFunc(nodes, func(c *kong.Node) bool { return c.Name == name })].Flags {
+			wantContains(t, strings.Join(f.Envs, " "), "LOCKSTEP_"+strings.ToUpper(strings.ReplaceAll(f.Name, "-", "_")))
+			wantContains(t, f.Help, f.Default)
+		}
 	}
 }
 

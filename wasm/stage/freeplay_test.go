@@ -23,8 +23,7 @@ func (r *harness) playFor(d wall.Span) {
 func openRedlockShop(t *testing.T) *harness {
 	r := openShop(t, 0)
 	r.s.Do("setup", "redlock")
-	r.watch("Step 1")
-	r.watch("Step 5")
+	r.playFor(5 * wall.Second)
 	r.settle()
 	return r
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// chartIn returns a script that tells whether the picture in an element is a time chart.
+// chartIn returns a script that reports whether the picture in an element is a time chart.
 func chartIn(selector string) string {
 	return fmt.Sprintf(`Boolean(document.querySelector("%s > svg .time-axis"))`, selector)
 }

@@ -37,21 +37,28 @@ func lessonSlugs(t *testing.T) (slugs []string) {
 func TestNextLinksReachEveryLesson(t *testing.T) {
 	t.Parallel()
 	nextLink := regexp.MustCompile(`class="next lesson-next" rel="next" href="([^"]+)"`)
-	root, slug := serve(t).address, "locks-in-ten-minutes"
-	for unvisited := lessonSlugs(t); len(unvisited) > 0; {
+	next := func(slug string) string {
+		response, err := (&http.Client{Timeout: waitTimeout}).Get(serve(t).address + "en/lesson/" + slug)
+		realtest.Must(t, err)
+		page, err := io.ReadAll(response.Body)
+		response.Body.Close()
+		realtest.Must(t, err)
+		if link := nextLink.FindSubmatch(page); link != nil {
+			return string(link[1])
+		}
+		return ""
+	}
+	const overview = "locks-in-ten-minutes"
+	if got := next(overview); got != "how-long" {
+		t.Errorf("the overview links to %q, want the first lesson that it does not cover", got)
+	}
+	unvisited := slices.DeleteFunc(lessonSlugs(t), func(slug string) bool { return slug == overview })
+	for slug := "why-a-distributed-lock"; len(unvisited) > 0; slug = next(slug) {
 		at := slices.Index(unvisited, slug)
 		if at < 0 {
 			t.Fatalf("Next links to %q before reaching %v", slug, unvisited)
 		}
 		unvisited = slices.Delete(unvisited, at, at+1)
-		response, err := (&http.Client{Timeout: waitTimeout}).Get(root + "en/lesson/" + slug)
-		realtest.Must(t, err)
-		page, err := io.ReadAll(response.Body)
-		response.Body.Close()
-		realtest.Must(t, err)
-		if slug = ""; nextLink.Match(page) {
-			slug = string(nextLink.FindSubmatch(page)[1])
-		}
 	}
 }
 

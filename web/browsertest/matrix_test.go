@@ -149,6 +149,7 @@ func testMatrixOnAPhone(t *testing.T, f *frontend, lang string) {
 	g := figure{b, "scene-1"}
 	g.wait("!" + g.element("[data-do=play]") + ".disabled")
 	b.checkWidth(phone)
+	b.scrollToTop("#scene-1") // the page opens on the run's explanation
 	g.press(kb.Home)
 	g.waitMode("paused")
 	b.checkWidth(phone)

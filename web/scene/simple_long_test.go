@@ -51,8 +51,10 @@ func TestLessonStopsAreLegible(t *testing.T) {
 				stops++
 				played.SeekTo(stop.At, -1)
 				st := played.State()
+				chartAt := l.Slides.Figures[s.ID].ChartAt
+				charted := chartAt > 0 && stop.At == chartAt
 				for _, view := range timelines {
-					view.Whole = detail.Traffic() && view.Chart.Concludes(played)
+					view.Whole = charted || detail.Traffic() && view.Chart.Concludes(played)
 				}
 				picture := scene.Draw(st, stop.At, scene.Options{Detail: detail, Words: words(t, "en"), Timeline: timelines["en"]}).SVG()
 				if bytes.Equal(picture, previous) {
@@ -64,7 +66,7 @@ func TestLessonStopsAreLegible(t *testing.T) {
 						o := scene.Options{Layout: layouts[layout], Detail: detail, Words: words(t, lang), Timeline: timelines[lang]}
 						o.Playback.MaxHeight = pictureHeight
 						where := fmt.Sprintf("%s#%s at %s, %s, %s", l.Slug, s.ID, stop.Clock(), layout, lang)
-						checkLegible(t, where, scene.Draw(st, stop.At, o), detail)
+						checkLegible(t, where, scene.Draw(st, stop.At, o), detail, charted || detail.Traffic())
 						o.Playback.MaxHeight = shortest
 						checkLabels(t, where+", shortest", scene.Draw(st, stop.At, o))
 					}
@@ -93,18 +95,17 @@ var (
 
 var unfinished = regexp.MustCompile(`…|\{[a-z]+\}|(chart|scene|motion)\.`)
 
-func checkLegible(t *testing.T, where string, p *draw.Picture, detail scene.Detail) {
+func checkLegible(t *testing.T, where string, p *draw.Picture, detail scene.Detail, charted bool) {
 	t.Helper()
 	if !strings.Contains(p.Class, "scene-simple") || p.Width > cardWidth || p.Height > pictureHeight {
 		t.Errorf("%s: got a %dx%d %s, want a simple picture within %dx%d", where, p.Width, p.Height, p.Class, cardWidth, pictureHeight)
 		return
 	}
 	labels := textBounds(t, where, p)
-	limit := map[scene.Detail]int{scene.DetailMutex: 11, scene.DetailBasic: 20, scene.DetailKeys: 26, scene.DetailTiming: 28,
-		scene.DetailRace: chartLabels, scene.DetailLoad: chartLabels}[detail]
+	limit := map[scene.Detail]int{scene.DetailMutex: 11, scene.DetailBasic: 20, scene.DetailKeys: 26, scene.DetailTiming: 28}[detail]
 	counted := len(labels)
-	if detail.Traffic() {
-		counted = len(slices.DeleteFunc(chartLabel.FindAll(p.SVG(), -1), chartBadge.Match))
+	if charted {
+		limit, counted = chartLabels, len(slices.DeleteFunc(chartLabel.FindAll(p.SVG(), -1), chartBadge.Match))
 	}
 	if counted < 4 || counted > limit {
 		t.Errorf("%s: %d labels, want 4 to %d", where, counted, limit)

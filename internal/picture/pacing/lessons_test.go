@@ -89,7 +89,7 @@ func playTo(p *player.Player, stop trace.Time) (caption, arrival wall.Span) {
 	return caption, arrival
 }
 
-// With -v, this lists the time from each figure's start to its last caption.
+// With -v, this lists the time from each figure's start to its outcome.
 func TestOverviewGetsToThePoint(t *testing.T) {
 	course, play := loadCourse(t)
 	for _, lang := range phrase.Languages {
@@ -100,13 +100,13 @@ func TestOverviewGetsToThePoint(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			took := autoplay(t, s, authored(events))
-			t.Logf("%s, %s: %d ms", lang, s.ID, took.Milliseconds())
-			pictures := len(s.Stops)
+			captions := autoplay(t, s, authored(events))
 			if l.Slides.Figures[s.ID].ChartAt > 0 { // it follows the outcome
-				pictures--
+				captions = captions[:len(captions)-1]
 			}
-			if took > 20*wall.Second || pictures > 5 {
+			took := captions[len(captions)-1]
+			t.Logf("%s, %s: %d ms", lang, s.ID, took.Milliseconds())
+			if took > 20*wall.Second || len(captions) > 5 {
 				t.Errorf("%s, %s: want the outcome within 20 s and five stops", lang, s.ID)
 			}
 			times = append(times, took)
@@ -120,22 +120,23 @@ func TestOverviewGetsToThePoint(t *testing.T) {
 
 var tag = regexp.MustCompile(`<[^>]*>`)
 
-// autoplay returns when a scene's last caption appears, and checks that there is time to read the others.
-func autoplay(t *testing.T, s *lesson.Scene, p *player.Player) (shown wall.Span) {
+// autoplay returns when each of a scene's captions appears, and checks that there is time to read them.
+func autoplay(t *testing.T, s *lesson.Scene, p *player.Player) []wall.Span {
 	var stops []trace.Time
 	for _, stop := range s.Stops {
 		stops = append(stops, stop.At)
 	}
 	p.SeekTo(stops[0], -1)
 	var now wall.Span
+	shown := []wall.Span{0}
 	for i, next := range stops[1:] {
 		text := tag.ReplaceAllString(string(s.Stops[i].Say), "")
 		now += p.Moment().Script.RestAt(stops, i, text)
 		caption, arrival := playTo(p, next)
-		if had := now + caption - shown; had+50*wall.Millisecond < beats.TimeToRead(beats.CountWords(text)) {
+		if had := now + caption - shown[i]; had+50*wall.Millisecond < beats.TimeToRead(beats.CountWords(text)) {
 			t.Errorf("%q shows for only %d ms", text, had.Milliseconds())
 		}
-		shown, now = now+caption, now+arrival
+		shown, now = append(shown, now+caption), now+arrival
 	}
 	return shown
 }
