@@ -1,7 +1,5 @@
 // Command readme draws the picture at the top of the README: the story of the first card of the
-// rounds, above its strips.
-//
-//	go run ./server/internal/course/strips/readme > web/readme/shop.svg
+// rounds, above its strips. web/readme runs it.
 package main
 
 import (

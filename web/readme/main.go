@@ -1,0 +1,20 @@
+// Command readme prints the picture at the top of the README.
+//
+//	go run ./web/readme > web/readme/shop.svg
+//
+// Only packages under server/ can import the code that draws strips, so it runs a command there.
+package main
+
+import (
+	"log"
+	"os"
+	"os/exec"
+)
+
+func main() {
+	draw := exec.Command("go", "run", "lockstep/server/internal/course/strips/readme")
+	draw.Stdout, draw.Stderr = os.Stdout, os.Stderr
+	if err := draw.Run(); err != nil {
+		log.Fatal(err)
+	}
+}
