@@ -16,7 +16,7 @@ var (
 	explicitID = regexp.MustCompile(`(?:\s+#+\s)?\s*\{:?\s*(?:#([^\s{}]+)|id\s*=\s*"([^"]+)"|id\s*=\s*([\w:.-]+))[^{}]*\}\s*$`)
 	// reservedID matches ids that the page, its scripts or its styles use. An id also
 	// defines a global variable, and Go's WebAssembly loader reads fs, path and process.
-	reservedID = regexp.MustCompile(`^(?:lesson|phrases|site-nav|stage|program|explore|scenarios|fs|path|process|model-sends|ask-(?:title|hints?|why|verdict|close|form|question|slot|status|answer|open|model|panel)|` +
+	reservedID = regexp.MustCompile(`^(?:lesson|phrases|site-nav|stage|program|explore|scenarios|fs|path|process|model-sends|ask-(?:title|hints?|why|verdict|close|form|question|slot|status|answer|open|float|model|panel)|` +
 		`live-(?:close|conflict|dialog|events|guide|machines|picture|status|timeline)|fn(?:ref\d*)?:\d+)$`)
 )
 
