@@ -18,7 +18,7 @@ const maxMissedQuestions = 10
 type classTable struct {
 	Learners []learnerRow
 	Lessons  []*gradebook.Lesson
-	Columns  []*gradebook.Lesson // the lessons that somebody has begun, including the overview
+	Columns  []*gradebook.Lesson // the lessons that a member has begun, including the overview
 	Topics   []topicChoice       // what a room for the class can open with
 	Groups   []taskGroup         // exercises, challenges and rounds
 	Missed   []gradebook.MissedQuestion
@@ -50,7 +50,7 @@ func (l learnerRow) Passed(kind string) int {
 type taskGroup struct {
 	Kind  string       // "exercises", "challenges" or "rounds"
 	Size  int          // the number of its tasks
-	Tasks []taskColumn // those that somebody has attempted
+	Tasks []taskColumn // those that a member has attempted
 }
 
 type taskColumn struct {

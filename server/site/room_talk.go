@@ -15,7 +15,7 @@ import (
 // nextLessonPrefix starts the name with which a lesson's outline leads to another lesson.
 const nextLessonPrefix = "then:"
 
-// opening is what a new room starts with.
+// opening holds the initial settings of a new room.
 type opening struct {
 	room.Topic                         // the scenes and questions of all its lessons
 	outlines   map[int]map[string]bool // of a talk's lessons, by their first scene

@@ -13,7 +13,7 @@ import (
 	"lockstep/web/words"
 )
 
-// runExplanation is what the command line prints below a run's headline, and the run's story.
+// runExplanation holds the text that the command line prints below a run's headline, and the run's story.
 type runExplanation struct {
 	Why, Promise string
 	Evidence     []evidence.Line
