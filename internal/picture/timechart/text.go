@@ -188,9 +188,9 @@ const maxPillWidth = 165 * px
 // pillBox returns the box of a pill around a point, moved into the picture if necessary.
 func (d *canvas) pillBox(x, y unit, text string) draw.Box {
 	w := TextWidth(text, textSize, false) + 12*px
-	left := d.left - 12*px
+	left := d.left - 8*px
 	if !d.start.HasTraffic() && !slices.ContainsFunc(d.rows, func(r row) bool { return r.who != nobody && len(r.names) > 0 }) {
-		left -= 24 * px // the clients have no names that it could cover
+		left -= 28 * px // the clients have no names that it could cover
 	}
 	return draw.At(min(max(x-w/2, left), d.right+10*px-w), y-9*px, w, 18*px)
 }
