@@ -91,6 +91,10 @@ try {
       leave();
     }
   });
+} catch (err) {
+  // A server outlives an error, and so would a forgotten timer or key.
+  await sleep(10_000);
+  throw err;
 } finally {
   redis.destroy();
 }

@@ -56,6 +56,9 @@ const (
 	quorum      = "votes > clients.length / 2"
 	checkSignal = `if (signal.aborted) throw new Error("lock lost");`
 	using       = "await redlock.using(keys, 3000, charge);"
+
+	moduleTask    = "task({ fence, signal: lost.signal })"
+	moduleRelease = "redis.eval(RELEASE, args).catch(console.error)"
 )
 
 // withIORedis returns edits that also replace node-redis with ioredis.
@@ -204,6 +207,8 @@ var submissions = map[string][]submission{
 		wrong("no renewal", 1, "redis.eval", "", "ttl / 4", "ttl * 4"),
 		wrong("no abort", 3, "enter(", "lost A’s key", `lost.abort(new Error("lock lost"))`, "{}"),
 		wrong("a plain DEL", 7, "redis.eval", "", "== ARGV[1] then\n  return redis.call(\"del\"", "then\n  return redis.call(\"del\""),
+		wrong("a timer that only success clears", 6, "setInterval", "after the work throws", "    clearInterval(timer);\n", "", moduleTask, moduleTask+".then(result => (clearInterval(timer), result))"),
+		wrong("a key that only success deletes", 7, "redis.eval", "exception", "    await "+moduleRelease+";\n", "", moduleTask, moduleTask+".then(async result => (await "+moduleRelease+", result))"),
 		wrong("a blind renewal", 6, "redis.eval", "", "== ARGV[1] then\n  return redis.call(\"pexpire\"", "then\n  return redis.call(\"pexpire\""),
 	},
 	"write-fencing": {
