@@ -17,6 +17,7 @@ const (
 const (
 	slack        = 1.5 // added to the query's weight, so that BM25 counts for less if no word is telling
 	otherProduct = 0.6 // scales the score if the title and the query name different products
+	otherSubject = 0.6 // or if the query's main word is a technical term that the document lacks
 
 	// An FAQ entry answers one question, so its weight applies only to a query like that one. Its
 	// page may be about anything, so its own coverage can stand in for the page's rating.
@@ -52,7 +53,7 @@ func coverageOf(query []keyword, measure func(keyword) float64) map[string]float
 // score rates the documents by URL.
 func (x *Index) score(lang string, r Request, query []keyword) map[string]float64 {
 	scores, total := map[string]float64{}, slack
-	var main keyword // a section without this word is not preferred, even in the current lesson
+	var main keyword // the word that sets the subject
 	for _, k := range query {
 		total += k.weight
 		if len(k.matches) > 0 && k.weight > main.weight {
@@ -71,7 +72,12 @@ func (x *Index) score(lang string, r Request, query []keyword) map[string]float6
 		}
 	}
 	pages, likeness, coverage := likelyPages(query), resemblance(query, r.Question), coverageOf(query, byRarity)
-	pages["lesson/"+r.Lesson] = 1
+	// The current lesson is preferred, unless it has in passing what another lesson is about.
+	preferred := ""
+	if page := "lesson/" + r.Lesson; main.focus-main.pages[page] < minSubjectFocus {
+		preferred, pages[page] = page, 1
+	}
+	named := x.isTerm(main, r.Question)
 	phrases, products, current := phrasesOf(r.Question), x.names.products(r.Question), x.currentSection(lang, r)
 	for url := range scores {
 		d := documents[url]
@@ -89,7 +95,10 @@ func (x *Index) score(lang string, r Request, query []keyword) map[string]float6
 		if d.weight == answerWeight {
 			scores[url] *= unlikeAnswer + likeAnswerGain*likeness[url]
 		}
-		if pageOf(url) == "lesson/"+r.Lesson && main.matches[url] > 0 {
+		if named && main.matches[url] == 0 {
+			scores[url] *= otherSubject
+		}
+		if pageOf(url) == preferred && main.matches[url] > 0 {
 			scores[url] *= currentLessonGain
 			if url == current && r.Section != "" {
 				scores[url] *= currentSectionGain

@@ -114,6 +114,7 @@ func (x *Index) rank(lang string, r Request, query []keyword) (urls []string, ne
 		if slices.Contains(urls, defined) {
 			urls = withFirst(defined, urls)
 		}
+		urls = x.withEveryProduct(query, urls, all)
 	}
 	current := x.currentSection(lang, r)
 	if figureWords.MatchString(r.Question) {
@@ -126,6 +127,22 @@ func (x *Index) rank(lang string, r Request, query []keyword) (urls []string, ne
 		all = withFirst(current, nil)
 	}
 	return all, true
+}
+
+// withEveryProduct adds the best of all documents on each product that the query names and the
+// leading results do not. A comparison has several subjects, and one of them can fill the list.
+func (x *Index) withEveryProduct(query []keyword, urls, all []string) []string {
+	for _, k := range query {
+		if x.names[k.word].product <= 0 || siteWords.MatchString(k.word) {
+			continue
+		}
+		discusses := func(url string) bool { return k.matches[url] > codeStrength }
+		if i := slices.IndexFunc(all, discusses); i >= 0 && !slices.ContainsFunc(urls[:min(len(urls), maxRelated)], discusses) {
+			urls = slices.DeleteFunc(urls, func(url string) bool { return url == all[i] })
+			urls = slices.Insert(urls, min(len(urls), maxRelated-1), all[i])
+		}
+	}
+	return urls
 }
 
 // withFirst moves or adds a URL to the front, unless it is empty.

@@ -146,6 +146,9 @@ func TestFirstAnswer(t *testing.T) {
 		{"en", "", "", "how do I use a lock in Python with redis-py?", "lesson/using-a-library#q-python", "timeout"},
 		{"en", "", "", "can I use a Redis lock in AWS Lambda?", "lesson/the-watchdog#q-serverless", "a pause"},
 		{"ms", "", "", "kunci redis untuk serverless", "lesson/the-watchdog#q-serverless", ""},
+		{"zh", "how-long", "", "ｓｅｔｎｘ过期", "lesson/the-first-lock#(no-ttl|setnx-expire)", "SETNX"},
+		{"zh", "rate-limiting", "", "setnx过期", "lesson/the-first-lock#(no-ttl|setnx-expire)", "SETNX"},
+		{"ms", "break-the-shop", "", "jadi watchdog sentiasa selamat?", "lesson/the-watchdog", "event loop"},
 		{"en", "thundering-herds", "", "why add jitter", "lesson/thundering-herds", ""},
 		{"en", "rate-limiting", "", "what if Redis is down", "lesson/rate-limiting#remains", ""},
 		{"en", "", "", "what if Redis is down", "lesson/check-up#q-down", ""},
@@ -153,6 +156,18 @@ func TestFirstAnswer(t *testing.T) {
 		answer := builtInIndex().Search(c.lang, Request{Question: c.question, Lesson: c.lesson, Section: c.section})
 		if answer.Nearest || len(answer.Hits) == 0 || !regexp.MustCompile("^"+c.url).MatchString(answer.Hits[0].URL) || !strings.Contains(answer.Hits[0].Excerpt, c.excerpt) {
 			t.Errorf("%q in %q: got %+v, want %s with %q first", c.question, c.lesson, answer, c.url, c.excerpt)
+		}
+	}
+}
+
+func TestEveryNamedProductGetsAResult(t *testing.T) {
+	for lang, question := range map[string]string{
+		"en": "redis lock or postgres lock, which is better for a cron job?",
+		"ms": "redis lock atau postgres lock, mana lagi bagus untuk cron job?",
+	} {
+		got := fmt.Sprint(builtInIndex().Search(lang, Request{Question: question}).Hits[:maxRelated])
+		if !strings.Contains(got, "lesson/run-once") || !strings.Contains(got, "lesson/database-locks") {
+			t.Errorf("%q: got %s", question, got)
 		}
 	}
 }

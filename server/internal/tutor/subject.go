@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"lockstep/server/glossary"
 	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
@@ -56,6 +57,14 @@ func (x *Index) namesTopic(lang, question string, task *Task) bool {
 			return k.isTopic() && !deictic.MatchString(question)
 		}
 		return k.focus >= minSubjectFocus || len(own) > maxVagueWords && focused(k)
+	})
+}
+
+// isTerm reports whether a word of a question is a name, or part of a term of the glossary.
+func (x *Index) isTerm(k keyword, question string) bool {
+	text := strings.Join(split(question), " ")
+	return x.names.isName(k.word) || slices.ContainsFunc(x.termsIn(text), func(use glossary.Use) bool {
+		return strings.Contains(text[use.From:use.To], k.word)
 	})
 }
 

@@ -45,7 +45,7 @@ var subject = regexp.MustCompile(`\b(?:(?:un)?lock|redis|redlock|setnx|lua\b|ttl
 var synonymGroups = []string{
 	"release unlock", "acquire obtain", "renew extend refresh", "primary master", "replica slave",
 	"crash die dead kill", "quorum majority", "gc garbage", "pause freeze", "delete remove",
-	"implement build buat membuat melaksanakan 实现", "lock kunci", "expiry expire expiration", "problem weakness flaw drawback", "pitfall bug gotcha", "database db", "package library pakej pustaka",
+	"implement build buat membuat melaksanakan 实现", "lock kunci", "expiry expire expiration", "problem weakness flaw drawback", "pitfall bug gotcha", "database db", "postgres postgresql", "package library pakej pustaka",
 	"3 three tiga", "4 four empat", "5 five lima", "6 six enam", "7 seven tujuh",
 	"luput tamat", "lanjutkan melanjutkan perbaharui", "perintah arahan", "masalah kelemahan", "ranap mati rosak", "padam hapus buang", "kuorum majoriti", "uji menguji ujian",
 	"释放 解锁", "加锁 获取 上锁 抢锁", "续期 续命 续约 续租", "崩溃 宕机 挂掉", "过期 失效 到期", "停顿 暂停 卡顿", "半数 多数 过半", "缺点 缺陷",
