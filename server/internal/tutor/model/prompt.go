@@ -13,9 +13,7 @@ import (
 	"lockstep/server/internal/tutor"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
-	"lockstep/web/narrate"
 	"lockstep/web/verdict"
-	"lockstep/web/words"
 )
 
 // Limits on the parts of a prompt. Sizes are in bytes.
@@ -171,66 +169,4 @@ func joinWithin(lines []string, limit int) string {
 			return clip(text, limit)
 		}
 	}
-}
-
-// describeEvents narrates the decisive events, and the one that "Why?" is about. In a long run it drops
-// console output first, and then the events farthest from the one that decides the verdict.
-func (s Site) describeEvents(req *request, page *tutor.Context) string {
-	chosen := verdict.Decisive(page.Events)
-	var b strings.Builder
-	deciding := len(page.Events)
-	if page.Partial { // no outcome cites these events yet
-		chosen = s.eventsSoFar(page.Events, chosen)
-	} else if page.Check != nil && page.Selected != nil {
-		chain, _ := because.Chain(page.Events, page.Selected)
-		chosen = slices.DeleteFunc(slices.Clone(page.Events), func(e *trace.Event) bool { return !slices.Contains(chosen, e) && !slices.Contains(chain, e) })
-		deciding = page.Selected.Seq
-	} else {
-		deciding = verdict.Judge(s.Phrases, page.Events).Seq
-	}
-	if len(chosen) > maxEvents {
-		rank := func(e *trace.Event) int {
-			if e.Kind == trace.Log {
-				return len(page.Events) + e.Seq
-			}
-			return max(e.Seq-deciding, deciding-e.Seq)
-		}
-		slices.SortStableFunc(chosen, func(a, b *trace.Event) int { return rank(a) - rank(b) })
-		fmt.Fprintf(&b, "(%d of %d events)\n", maxEvents, len(chosen))
-		chosen = chosen[:maxEvents]
-	}
-	var state trace.State
-	for _, e := range page.Events {
-		asked := e == page.Selected && req.AsksWhy()
-		if asked {
-			b.WriteString("[the question is about this event] ")
-		}
-		if asked || slices.Contains(chosen, e) {
-			b.WriteString(clip(words.Clocked(e.T)+": "+narrate.Event(s.Phrases, &state, e), maxLine) + "\n")
-		}
-		state.Apply(e)
-	}
-	if page.Partial {
-		fmt.Fprintf(&b, "(The picture has stopped at %s. The learner has seen nothing later.)", words.Clocked(page.Events[len(page.Events)-1].T))
-	} else if req.Event != nil && page.Selected != nil {
-		fmt.Fprintf(&b, "(The picture shows the run at %s.)", words.Clocked(page.Events[*req.Event].T))
-	}
-	return b.String()
-}
-
-// eventsSoFar returns the milestones, and the steps between them that are not mere repetitions.
-func (s Site) eventsSoFar(events, milestones []*trace.Event) (chosen []*trace.Event) {
-	var state trace.State
-	told := map[string]bool{}
-	for _, e := range events {
-		if slices.Contains(milestones, e) {
-			chosen = append(chosen, e)
-		} else if slices.Contains([]trace.Kind{trace.Expire, trace.Read, trace.Extend, trace.Exec, trace.Result}, e.Kind) {
-			if text := narrate.Event(s.Phrases, &state, e); !told[text] {
-				chosen, told[text] = append(chosen, e), true
-			}
-		}
-		state.Apply(e)
-	}
-	return chosen
 }

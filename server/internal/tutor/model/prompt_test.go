@@ -1,12 +1,14 @@
 package model
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"lockstep/lessons"
 	"lockstep/server/internal/tutor"
+	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
 
@@ -47,6 +49,26 @@ func TestPromptIsBounded(t *testing.T) {
 		t.Errorf("prompt of %d bytes:\n%s", len(prompt), prompt)
 	}
 	wantContains(t, prompt, "(20 of ", "A pauses", "last error")
+}
+
+func TestPromptHasTheDecidingEvents(t *testing.T) {
+	f := start(t, says("Yes"))
+	for _, c := range []struct {
+		scenario     string
+		params       []run.Param
+		want, absent string
+	}{
+		{"shop", []run.Param{{Name: "faults", Value: "[{at: 750ms, stall: {client: A, for: 8.5s}}]"}, {Name: "lock.watchdog", Value: "3s"}}, "stalls(.*After the renewal, A){3}.*leaving 18", "leaving 17"},
+		{"shop", []run.Param{{Name: "faults", Value: "[{at: 1439ms, crash: {node: n1}}]"}}, "promotes n2.*B had read version 0", "leaving 18"},
+		{"setnx-crash", []run.Param{{Name: "faults", Value: "[]"}}, "with no TTL.*n1 sets the TTL.*n1 deletes", " events)"},
+		{"clock-jump", nil, `A believes[^\n]*\[n1 n2 n3\].*expires on n3.*B believes[^\n]*\[n3 n4 n5\]`, "n1 sets"},
+	} {
+		req := about(c.scenario)
+		req.Run = library.Link(&run.Run{Scenario: c.scenario, Params: c.params})
+		if prompt := f.promptFor(req); !regexp.MustCompile("(?s)"+c.want).MatchString(prompt) || strings.Contains(prompt, c.absent) {
+			t.Errorf("%s: want %q without %q in:\n%s", c.scenario, c.want, c.absent, prompt)
+		}
+	}
 }
 
 func TestPromptForTraffic(t *testing.T) {
