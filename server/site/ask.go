@@ -114,7 +114,7 @@ func (v *view) HasAsk() bool {
 		return v.Room.Role == "view" && v.Room.Live == nil
 	}
 	switch v.Main {
-	case "course", "lesson", "play", "matrix", "libraries", "cheat-sheet", "before-you-ship", "glossary":
+	case "course", "lesson", "play", "run", "matrix", "libraries", "cheat-sheet", "before-you-ship", "glossary":
 		return true
 	}
 	return v.Editor != nil

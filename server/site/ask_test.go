@@ -57,7 +57,7 @@ func TestAskIsRateLimited(t *testing.T) {
 
 func TestAskIsOnTheReferencePages(t *testing.T) {
 	s, _ := newSite(t)
-	for page, want := range map[string]bool{"": true, "glossary": true, "matrix": true, "libraries": true, "progress": false} {
+	for page, want := range map[string]bool{"": true, "glossary": true, "matrix": true, "libraries": true, "run/" + (&run.Run{Scenario: "redlock"}).Link(): true, "progress": false} {
 		w := httptest.NewRecorder()
 		s.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/en/"+page, nil))
 		if got := strings.Contains(w.Body.String(), `id="ask-open"`); got != want {

@@ -46,7 +46,7 @@ func openTutor(t *testing.T, path string, s screen) tutorPage {
 
 var (
 	requestPart = regexp.MustCompile(`(?s)<(\w+)>\n(.*?)\n</\w+>\n`)
-	taskLabel   = regexp.MustCompile(`(?m)^[^:：\n]{2,45}[:：]`)
+	taskLabel   = regexp.MustCompile(`(?m)^\S[^:：\n]{1,44}[:：]`)
 )
 
 // outlineOf reduces a request to its parts, the kinds of line in its task, its setup and its
@@ -151,6 +151,12 @@ func TestAskDescribesARound(t *testing.T) {
 	p.resize(laptop)
 	p.activate("#ask-open")
 	p.askModel("challenge-cards", "which card should I pick?", "Pick a card", "Option: Longer TTL", "Option: Watchdog", "!<search>", "!The watchdog renewed")
+
+	p.clickOn(currentMove(".repair-card:nth-child(2)"))
+	p.waitPhase("playing")
+	p.skipTo("solved")
+	p.askModel("challenge-won", "so is a watchdog always safe?", "<search>.*event loop.*</search>", "After the renewal", "!leaving 17", "Answer directly")
+	p.wait(`document.querySelector("#ask-verdict").hidden && !document.querySelector(".ask-steps") && document.querySelector(".ask-hits a").href.includes("the-watchdog")`)
 }
 
 func TestAskDescribesTheEditor(t *testing.T) {
@@ -179,6 +185,7 @@ await redis.quit();`)
 	}
 	p.activate("#ask-open")
 	p.askModel("check", "我的代码哪里错了", patterns...)
+	p.wait(`[...document.querySelectorAll("#check-findings > li > p")].every(p => document.querySelector("#ask-status p").innerText.split("\n").includes(p.firstChild.textContent))`)
 }
 
 func TestFloatingAskCoversNoControl(t *testing.T) {

@@ -122,6 +122,15 @@ func TestAskSearchesBelowAPathPrefix(t *testing.T) {
 	b.waitForText(":target", "SETNX")
 }
 
+func TestAskExplainsARunsPage(t *testing.T) {
+	t.Parallel()
+	g := openCell(t, serve(t), "S15.G", desktop)
+	g.clickOn("#ask-open")
+	g.waitForText("#ask-verdict", "charged twice")
+	g.submitQuestion("both had a majority, so what is wrong with the quorum?")
+	g.waitForText("#ask-status", "clock")
+}
+
 func TestAskButtonKeepsTheHeaderOnOneRow(t *testing.T) {
 	t.Parallel()
 	b := open(t, serve(t).address+"ms/lesson/fencing", phone)

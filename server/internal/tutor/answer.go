@@ -100,9 +100,8 @@ func explainFailure(say phrase.Catalog, c *Context) Answer {
 		answer.Title, answer.Note, answer.Source = c.Check.Actual, c.Check.Cause, c.sourceLine(say, c.Check.Line)
 	}
 	if c.Task != nil && c.Task.Kind == LockCheck && len(c.Task.Feedback) > 1 {
-		answer.Note = strings.Join(c.Task.Feedback, "\n")
-	}
-	if aboutWholeRun := c.Check == nil || c.Check.At == nil; aboutWholeRun && c.Events != nil {
+		answer.Note = strings.Join(c.Task.Feedback, "\n\n")
+	} else if aboutWholeRun := c.Check == nil || c.Check.At == nil; aboutWholeRun && c.Events != nil {
 		answer.Note = verdict.Judge(say, c.Events).Why
 	}
 	return answer

@@ -39,7 +39,7 @@ type Choice struct {
 	Failed bool   `json:"failed"` // the page marks it as tried without success
 }
 
-// DescribeTask states the task and the learner's attempt, one fact per line.
+// DescribeTask states the task and the learner's attempt, one fact per item.
 func (c *Context) DescribeTask(say phrase.Catalog) []string {
 	var lines []string
 	add := func(key, text string) {
@@ -68,7 +68,7 @@ func (c *Context) DescribeTask(say phrase.Catalog) []string {
 	}
 	add("ask.task.previous", task.Previous)
 	for _, text := range task.Feedback {
-		add("ask.task.feedback", text)
+		add("ask.task.feedback", strings.ReplaceAll(text, "\n", "\n  "))
 	}
 	if check := c.Check; check != nil {
 		parts := []string{check.Name, check.Actual, check.Cause}

@@ -1,7 +1,7 @@
 // The Ask panel. It reads and moves a figure's playhead through bridge.js, and announces every
 // question with the event "lockstep:ask".
 import { float } from "./float.js";
-import { currentTask, readProse, readTask, sectionOf } from "./screen.js";
+import { currentTask, isRepaired, readProse, readTask, sectionOf } from "./screen.js";
 
 /**
  * @typedef {{event: number, time: string, text: string, fault?: boolean, source?: string}} Step
@@ -80,7 +80,7 @@ function currentFigure() {
 function figureBeside(task) {
   const own = task?.closest("figure.player");
   const figure = currentFigure();
-  if (own || !figure?.closest("main.lesson")) return own ?? figure;
+  if (own || !figure?.closest("main.lesson:not(#run)")) return own ?? figure;
   if (task) return visibleHeight(figure) > 0 && sectionOf(figure) === sectionOf(task) ? figure : undefined;
   if (visibleHeight(figure) > 0) return figure;
   return figures.filter((other) => isUnfolded(other) && sectionOf(other) === sectionOf()).sort(mostVisibleFirst).at(0);
@@ -92,11 +92,12 @@ function figureBeside(task) {
  */
 const viewerOf = (figure) => /** @type {typeof globalThis} */ (figure.ownerDocument.defaultView).lockstepViewer;
 
-const verdict = () => document.querySelector("figure.player [data-part=verdict]");
+const verdict = () => document.querySelector("figure.player [data-part=verdict], #run p.verdict");
 
-const runFailed = () => Boolean(verdict()?.matches(":is([data-outcome=broken], [data-outcome=stuck]):not([hidden], [hidden] *)"));
+// A repair that meets its goal has not failed, even if its verdict reports a delay.
+const runFailed = () => !isRepaired() && Boolean(verdict()?.matches(":is([data-outcome=broken], [data-outcome=stuck], :has(> .broken, > .stuck)):not([hidden], [hidden] *)"));
 
-const failureHeadline = () => readTask(currentTask()).check?.actual ?? (runFailed() ? verdict()?.querySelector("strong")?.textContent ?? "" : "");
+const failureHeadline = () => readTask(currentTask()).check?.actual ?? (runFailed() ? (verdict()?.querySelector("strong") ?? verdict()?.lastChild)?.textContent ?? "" : "");
 
 const nextHint = () => currentTask()?.querySelector("details:is([data-hint], .hint-asked, .hints, .hints *):not([open], [data-for][hidden] *)");
 

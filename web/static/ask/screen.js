@@ -124,6 +124,12 @@ function readQuestion(block) {
   };
 }
 
+/** Reports whether the page shows a solved repair, which is a challenge that is not played by taps. */
+export function isRepaired() {
+  const stage = /** @type {HTMLElement | null} */ (document.querySelector("figure.player:is([data-phase=solved], [data-phase=finished])"));
+  return Boolean(stage?.querySelector(`.moves[data-for="${CSS.escape(stage.dataset.challenge ?? "")}"]:not([data-tapped])`));
+}
+
 /**
  * @param {HTMLElement} stage
  * @returns {TaskReport}
@@ -154,6 +160,30 @@ function readChallenge(stage) {
 }
 
 /**
+ * Returns the texts of an element's children. The folded ones have no innerText.
+ * @param {Element} row
+ */
+const parts = (row) => [...row.children].map((part) => part.textContent?.replace(/\s+/g, " ").trim()).filter(Boolean);
+
+/**
+ * Returns the findings of a check and what it left unchecked. Each has a headline, and a line for
+ * each paragraph, without the link that can end it.
+ * @param {Element} program
+ */
+function readFindings(program) {
+  const findings = all(program, "#check-report:not([hidden]) #check-findings > li").map((row) => [
+    parts(row.children[0]).join(" · "),
+    ...all(row, ":scope > p").map((p) => p.firstChild?.textContent),
+  ]);
+  const heading = program.querySelector("#check-unchecked > h2")?.textContent;
+  const unchecked = all(program, "#check-report:not([hidden]) #check-unchecked:not([hidden]) > ul > li").map((row) => [
+    [heading, ...all(row, "li").map((title) => title.textContent)].join(" · "),
+    parts(row)[0],
+  ]);
+  return [...findings, ...unchecked].map((lines) => lines.filter(Boolean).join("\n"));
+}
+
+/**
  * @param {Element} program The editor's section.
  * @returns {TaskReport}
  */
@@ -161,11 +191,9 @@ function readEditor(program) {
   /** @type {TaskReport} */
   const detail = {};
   program.dispatchEvent(new CustomEvent("lockstep-code", { detail }));
-  /** @param {Element} row The folded ones have no innerText. */
-  const parts = (row) => [...row.children].map((part) => part.textContent?.replace(/\s+/g, " ").trim()).filter(Boolean);
   const instructions = program.querySelector(".instructions");
   if (!instructions) {
-    const feedback = all(program, "#check-report:not([hidden]) :is(#check-findings, #check-unchecked:not([hidden]) > ul) > li").map((row) => parts(row).join(" "));
+    const feedback = readFindings(program);
     return { ...detail, task: { kind: "check", open: false, text: shownTexts(program, "#check-status, #check-stale").join(" "), feedback } };
   }
   const checks = all(program, ".program-checks > li > button").map(parts);
