@@ -31,8 +31,7 @@ func (c *Chart) explain() {
 	if failure == nil {
 		return
 	}
-	steps := c.stepsUntil(failure.T)
-	steps = steps[max(len(steps)-maxSteps, 0):]
+	steps := lastSteps(c.stepsUntil(failure.T))
 	for i := range c.notes { // what then turned the failure into damage
 		n := &c.notes[i]
 		if worsens := n.tone == warning || n.tone == bad && n.causal; worsens && n.from > failure.T && len(steps) < maxSteps {
@@ -49,11 +48,23 @@ func (c *Chart) explain() {
 		n := &c.notes[i]
 		isWait := n.aside && c.rows[n.row].who != nobody
 		isRemark := n.tone == plain && !n.causal && !n.outcome
-		n.dropped = isWait || isRemark
+		isSurplus := n.tone == warning && n.isStep() && n.from <= failure.T && n.number == 0
+		n.dropped = isWait || isRemark || isSurplus
 	}
 	if len(c.overlaps) > 0 { // the overlap shows why a read was out of date
 		c.arrows = slices.DeleteFunc(c.arrows, func(a arrow) bool { return a.read && !a.decisive })
 	}
+}
+
+// lastSteps returns the last maxSteps steps. To keep a fault, it first leaves out an effect that comes at
+// the same instant as the step before it.
+func lastSteps(steps []step) []step {
+	for i := len(steps) - 1; i > 0 && len(steps) > maxSteps; i-- {
+		if steps[i].effect > 0 && steps[i].at == steps[i-1].at && steps[len(steps)-maxSteps-1].effect == 0 {
+			steps = slices.Delete(steps, i, i+1)
+		}
+	}
+	return steps[max(len(steps)-maxSteps, 0):]
 }
 
 // isFailure reports whether e shows that a lock has failed to keep its clients apart.
@@ -64,6 +75,30 @@ func isFailure(e *trace.Event) bool {
 		return true
 	}
 	return e.Kind == trace.Write && !e.OK
+}
+
+// withheldKey reports whether a partition kept the key of the client that lost its lock from a node, by
+// dropping a request for it or its replication.
+func (c *Chart) withheldKey(partition *trace.Event) bool {
+	failure := first(c.events, isFailure)
+	if failure == nil {
+		return false
+	}
+	loser := failure.Who
+	if failure.Rule == trace.RuleMutualExclusion {
+		loser = failure.With
+	}
+	carriesKey := make(map[string]bool) // by message
+	for _, e := range c.events {
+		switch {
+		case e.Seq < partition.Seq || e.Seq > failure.Seq:
+		case e.Kind == trace.Send && slices.Contains(partition.Links, trace.LinkName(e.From, e.To)):
+			carriesKey[e.Msg] = e.Purpose == trace.ToReplicate || e.From == loser && (e.Purpose == trace.ToAcquire || e.Purpose == trace.ToExtend)
+		case e.Kind == trace.Drop && e.Why == trace.WhyCut && carriesKey[e.Msg]:
+			return true
+		}
+	}
+	return false
 }
 
 func (n *note) isStep() bool {

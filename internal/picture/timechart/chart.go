@@ -146,6 +146,7 @@ type note struct {
 	tone     tone
 	below    bool // the preferred side of the row
 	centered bool
+	inRow    bool     // even as a step, it is written on a narrow row, like the same note on other nodes
 	texts    []string // alternatives, longest first
 
 	// Its part in a failure. Unless these say otherwise, faults and warnings are steps of the cause.

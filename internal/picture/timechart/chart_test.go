@@ -89,7 +89,7 @@ func TestPicturesShowTheCause(t *testing.T) {
 		{run: []string{"clock-jump"}, want: ">expires<|>n3: clock jumps +10 s<|>cut off from A<|>cut off from B<"},
 		{run: []string{"restart-empty"}, want: ">n3: crash, keys lost<"},
 		{run: []string{"fast-clocks"}, want: ">clock 1% fast<|100 ms kept for drift|stops"},
-		{run: []string{"failover-wait"}, want: "confirmed by WAIT|full sync erases the key|>copy lost<|>takes over<", omit: "read:"},
+		{run: []string{"failover-wait"}, want: "confirmed by WAIT|full sync erases the key|>cut off from n1<|>takes over<", omit: "read:"},
 		{run: []string{"duplicate-write"}, want: "the request is duplicated"},
 		{run: []string{"provider-shared-key"}, want: ">key payment-7<", omit: "forgotten"},
 		{run: []string{"provider-forgets"}, want: ">key forgotten<|>20 h<"},

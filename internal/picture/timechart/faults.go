@@ -113,7 +113,9 @@ func (c *Chart) readLinkFault(e *trace.Event, rowsOf func(string) []int) {
 			if !slices.Contains(marked, row) {
 				marked = append(marked, row)
 				c.addMark(row, nobody, e.T, faultMark, "")
-				c.addNote(row, e.T, fault, text).aside = c.rows[row].narrow // a partition alone breaks no quorum
+				n := c.addNote(row, e.T, fault, text)
+				n.inRow = true
+				n.aside = c.rows[row].narrow && (len(marked) > 1 || !c.withheldKey(e)) // it is at most one step
 			}
 		}
 	}

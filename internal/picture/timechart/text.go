@@ -99,7 +99,7 @@ func (d *canvas) drawNotes(panel draw.Box, r rank) {
 		if n.rank() != r || d.spare <= 0 || d.boxes[n.row].H == 0 || n.from > d.frame.To && n.tone < warning {
 			continue
 		}
-		if d.rows[n.row].narrow && n.tone == fault && n.number == 0 && d.drawInRow(n) || d.drawNote(n, panel) {
+		if d.rows[n.row].narrow && n.tone == fault && (n.number == 0 || n.inRow) && d.drawInRow(n) || d.drawNote(n, panel) {
 			d.spend()
 		}
 	}
@@ -149,8 +149,12 @@ func (d *canvas) paragraph(class string, x, y, pitch unit, lines []string) {
 func (d *canvas) drawInRow(n *note) bool {
 	row, at := d.boxes[n.row], d.x(n.from)
 	endsKey := slices.ContainsFunc(d.bars, func(b bar) bool { return b.row == n.row && b.style == keyBar && d.x(b.to) == at })
+	var indent unit
+	if n.number > 0 {
+		indent = numberWidth
+	}
 	for _, text := range n.texts {
-		w := TextWidth(text, textSize, true)
+		w := indent + TextWidth(text, textSize, true)
 		for _, tidy := range []bool{true, false} {
 			var avoid []draw.Box
 			for i := range d.bars {
@@ -172,7 +176,10 @@ func (d *canvas) drawInRow(n *note) bool {
 					probe := draw.At(x-2*px, row.MidY()-2*px, w+2*px, 4*px)
 					if covered(probe, avoid) == 0 && covered(probe, d.taken) <= 1 { // the row itself is taken
 						if d.taken = append(d.taken, probe); n.known <= d.now {
-							d.text("strong amber halo", x, row.MidY(), unseen.Escape(text))
+							if n.number > 0 {
+								d.drawNumber(n.number, x+8*px, row.MidY())
+							}
+							d.text("strong amber halo", x+indent, row.MidY(), unseen.Escape(text))
 						}
 						return true
 					}
