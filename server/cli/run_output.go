@@ -155,16 +155,21 @@ func writeText(env *environment, o *runOutput) error {
 		fmt.Fprintf(out, "\n%s\n%s", o.phrases.Say("symbol.legend"), legend)
 	}
 	fmt.Fprintln(out)
-	if answer := o.answer(); answer != nil {
+	v, answer := verdict.Judge(o.phrases, events), o.answer()
+	// If the last action did not do the damage, its answer refers to what the verdict says.
+	answerFirst := answer != nil && (v.Outcome != trace.VerdictBroken || answer.Class == faultanswer.Damaged)
+	if answerFirst {
 		fmt.Fprintf(out, "%s\n\n", escape(answer.Text))
 	}
-	v := verdict.Judge(o.phrases, events)
 	for _, text := range []string{v.Headline, v.Why, v.Promise} {
 		if text != "" {
 			fmt.Fprintln(out, escape(text))
 		}
 	}
 	fmt.Fprint(out, evidence.Text(o.phrases, events))
+	if answer != nil && !answerFirst {
+		fmt.Fprintf(out, "\n%s\n", escape(answer.Text))
+	}
 	end := state.Stopped
 	if end.Why == trace.EndAsked && end.Verdict != trace.VerdictBroken {
 		fmt.Fprintln(out, o.phrases.Say("links.until"))

@@ -25,7 +25,7 @@ func explainRun(say phrase.Catalog, lang string, events []*trace.Event) runExpla
 	v := verdict.Judge(say, events)
 	x := runExplanation{Why: words.Unbroken(v.Why), Promise: v.Promise, Evidence: evidence.Of(say, events)}
 	if timechart.HasStory(events[0]) {
-		story := &timechart.Story{Words: say, Runs: []timechart.Run{{Events: events, Answer: faultanswer.OrVerdict(say, events, v)}}}
+		story := timechart.VerdictStory(say, timechart.Run{Events: events, Answer: faultanswer.OrVerdict(say, events, v)}, v.At)
 		x.Story = template.HTML(story.Picture(width, height, draw.Options{Lang: lang, ID: "run-story"}).SVG())
 	}
 	return x

@@ -48,6 +48,9 @@ await redis.del('lock');`
 			if !strings.Contains(top, want) {
 				t.Errorf("with a %s, %s is missing above the picture", c.param.Name, want)
 			}
+			if strings.Index(top, `class="changed"`) < strings.Index(top, want) {
+				t.Errorf("with a %s, the list of changes does not follow %s", c.param.Name, want)
+			}
 		}
 	}
 }

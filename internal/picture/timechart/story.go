@@ -74,6 +74,20 @@ func FigureStory(say phrase.Catalog, r Run, lastStop, until trace.Time) *Story {
 	return &Story{Words: say, Runs: []Run{r}, through: min(through, cmp.Or(until, never))}
 }
 
+// VerdictStory returns the story to print beside the verdict on r, whose outcome was decided at a given
+// time. It leaves out the uneventful orders before the first fault, and after the outcome.
+func VerdictStory(say phrase.Catalog, r Run, decided trace.Time) *Story {
+	firstOrders := FirstOrdersEnd(r.Events)
+	faults := slices.DeleteFunc(slices.Clone(r.Events), func(e *trace.Event) bool { return e.Kind != trace.Fault || e.Why != "" })
+	if r.Answer.Class == "" { // such an answer sums up the whole run, so it is due only at the end
+		if len(faults) > 0 {
+			decided = max(decided, faults[len(faults)-1].T)
+		}
+		r.Answer.Seq = min(r.Answer.Seq, len(r.eventsUntil(max(decided, firstOrders)))-1)
+	}
+	return &Story{Words: say, Runs: []Run{r}, Recent: len(faults) > 0 && faults[0].T > firstOrders}
+}
+
 // FirstOrdersEnd returns the time by which every client has written, or has left the critical
 // section without a write. If one never does, it is the time of the last event.
 func FirstOrdersEnd(events []*trace.Event) trace.Time {

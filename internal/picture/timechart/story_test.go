@@ -339,3 +339,15 @@ func TestStoryOfALateFaultBeginsWithTheWorkThatItMet(t *testing.T) {
 		t.Errorf("the axis runs from %v to %v: %s", from, to, s.Describe(end))
 	}
 }
+
+func TestVerdictStoryLeavesOutUneventfulOrders(t *testing.T) {
+	for faults, decided := range map[string]trace.Time{"[]": 0, "[{at: 2s, stall: {client: A, for: 2s}}]": 2000 * ms, "[{at: 18s, stall: {client: A, for: 1s}}]": 18_000 * ms} {
+		r := &run.Run{Scenario: shop.Scenario, Params: []run.Param{{Name: "faults", Value: faults}}}
+		shop.Single.Apply(r)
+		whole := storyRun(r, "")
+		whole.Answer.Class, whole.Answer.Seq = "", len(whole.Events)-1
+		if from, to := timechart.VerdictStory(english(), whole, decided).Period(); from > decided || to < decided || to.Sub(from) > 10*trace.Second {
+			t.Errorf("%s: the axis runs from %v to %v", faults, from, to)
+		}
+	}
+}
