@@ -54,6 +54,10 @@ func TestAnswers(t *testing.T) {
 		{"single; watchdog", "link:A>*@1s client:A@3.5s", trace.Violation, "fence", oversold + "A could not reach Redis, A paused, and A’s watchdog could not renew the lock, " + rival},
 		{"single; watchdog", "link:A>*@1s resource:stock@1.5s", trace.Violation, "fence", oversold + "A could not reach Redis, A’s work was slow, and A’s watchdog could not renew the lock, " + rival},
 		{"sentinel; watchdog", "node:n1@3.2s resource:stock@3.4s", trace.Violation, "fence", oversold + "n1 crashed, A’s work was slow, and A’s renewal was lost in the failover, " + rival},
+		{
+			"single; faults=[{at: 1s, slow: {link: [A, stock], by: 4s}}]", "", trace.Violation, "fence",
+			oversold + "A’s link to stock was slow, and A’s lock was gone before its write arrived, " + rival,
+		},
 		{"sentinel", "node:n1@1s node:s1@15s", trace.Fault, "fence", "protected: The earlier damage remains. s1 is a sentinel, which stores no locks, and n2 still grants the lock. No further failover is possible."},
 
 		{"sentinel", "node:s1@1s node:s2@2s node:n1@3s", trace.Decide, "restart", stopped + "n1 is down, and a failover needs 2 of the 3 sentinels, but 2 are down."},

@@ -31,7 +31,7 @@ var keyLosses = map[string]string{
 var circumstances = map[string]string{
 	because.Partitioned: "cut", because.Slowed: "slow", because.MessageLost: "lossy", because.MessageFault: "late",
 	because.WriteDelayed: "write-delayed", because.NodeDown: "crashed", because.PrimaryChanged: "crashed", because.PausedInSection: "pause",
-	because.PausedWithKey: "pause",
+	because.PausedWithKey: "pause", because.WriterCrashed: "crashed",
 }
 
 // maxClauses keeps an answer within a phone's screen.
@@ -81,6 +81,8 @@ func faultClause(c because.Cause) clause {
 		}
 	case fault == nil || !because.IsFault(fault):
 		return clause{}
+	case c.Kind == because.WriterCrashed:
+		next.nodes = []trace.NodeID{trace.NodeID(c.Who)}
 	case c.Kind == because.Paused, c.Kind == because.Stalled, next.key == "pause":
 		next.key = fault.What
 	case fault.What == trace.WhatDrop:

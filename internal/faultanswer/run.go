@@ -122,14 +122,15 @@ func (r *run) say(key string, args ...string) string {
 	return r.phrases.Say("fault-answer."+key, args...)
 }
 
-// names lists servers as the picture labels them.
-func (r *run) names(servers ...trace.NodeID) string {
-	if len(r.start.Nodes) == 1 {
-		return r.phrases.Say("scene.store.redis")
-	}
+// names lists machines as the picture labels them.
+func (r *run) names(machines ...trace.NodeID) string {
 	var names []string
-	for _, id := range servers {
-		names = append(names, string(id))
+	for _, id := range machines {
+		name := string(id)
+		if len(r.start.Nodes) == 1 && id == r.start.Nodes[0].ID {
+			name = r.phrases.Say("scene.store.redis")
+		}
+		names = append(names, name)
 	}
 	return words.List(r.phrases, names)
 }

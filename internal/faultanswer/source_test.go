@@ -72,7 +72,7 @@ func TestVerdictHasTheReasonOfAnOutage(t *testing.T) {
 
 func TestAnswerNamesThePrimaryThatRenewalsMissed(t *testing.T) {
 	v := newVisit(t).open("sentinel; watchdog; cluster.replicated.lag=0s; cluster.replicated.down_after=5s; lock.ttl=3s; clients.A.work.takes=15s; clients.B.start=10s").taps("node:n1@1.5s")
-	if x, _ := v.answer(); !strings.Contains(x.Reason, "renewals did not reach n1") {
+	if x, _ := v.answer(); !strings.HasPrefix(x.Reason, "n1 crashed, and A’s watchdog could not renew") {
 		t.Errorf("the answer is %q", x.Reason)
 	}
 }

@@ -109,7 +109,7 @@ func Causes(events []*trace.Event, w *Why) []Cause {
 		s.past = s.past[:slices.Index(s.past, w.Events[0])]
 		s.explainOverCapacity(w.Events[0])
 	case len(w.Events) > 0:
-		s.explainViolation(w.Events[0])
+		s.explainOrigin(w.Events[0])
 		if w.RejectedHolder != nil {
 			s.findLostCounter(w.RejectedHolder)
 		}

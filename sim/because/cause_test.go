@@ -226,8 +226,9 @@ func TestCausesAtSeveralNodes(t *testing.T) {
 		actions        []run.Action
 		want           string
 	}{
-		{"equal jumps", "clock-jump", []run.Action{jump("n1", 1_000_000, 10*trace.Second)}, "node-clock A n1 n3, cut A n4 n5"},
-		{"different jumps", "clock-jump", []run.Action{jump("n1", 1_000_000, 20*trace.Second)}, "node-clock A n3, node-clock A n1, cut A n4 n5"},
+		{"a jump on a node that the rival cannot reach", "clock-jump", []run.Action{jump("n1", 1_000_000, 10*trace.Second)}, "node-clock A n3, cut A n4 n5"},
+		{"equal jumps", "three-of-five", []run.Action{jump("n3", 1_000_000, 10*trace.Second), jump("n1", 1_000_000, 10*trace.Second)}, "node-clock A n1 n3, cut A n4 n5"},
+		{"different jumps", "three-of-five", []run.Action{jump("n3", 1_000_000, 10*trace.Second), jump("n1", 1_000_000, 20*trace.Second)}, "node-clock A n3, node-clock A n1, cut A n4 n5"},
 		{"three flushes in turn", "redlock", []run.Action{flush("n1", 28_364), flush("n2", 28_365), flush("n3", 28_366)}, "flush A n1 n2 n3"},
 		{"the third removal costs the quorum", "redlock", []run.Action{flush("n1", 28_364), flush("n2", 28_365), evict("n3", 28_366)}, "evict A n3, flush A n1 n2"},
 		{"a fourth removal ranks last", "redlock", []run.Action{flush("n1", 28_364), flush("n2", 28_365), evict("n3", 28_366), flush("n4", 28_367)}, "evict A n3, flush A n1 n2 n4"},

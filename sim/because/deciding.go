@@ -15,9 +15,16 @@ func (s *search) addDecidingFaults(w *Why) {
 	case len(s.timeline()) == 1: // no fault took effect
 	case len(w.Events) > 0:
 		if loss := s.lockLoss(); loss != nil {
+			s.addLossBehindLateWrite(loss)
+			s.addEarlierJumps(loss)
 			s.addLostKeys(loss)
+			s.addFailedRenewal(loss)
 			s.addLostCopies(loss)
 			s.addDelays(loss)
+		} else if i := slices.IndexFunc(s.found, func(c Cause) bool { return c.Kind == DifferentLocks }); i >= 0 {
+			if hold := s.holdOf(s.found[i].With); hold != nil { // only timing kept the clients apart
+				s.addDelays(hold)
+			}
 		}
 	case s.client(w.Wait.Who) != nil && w.selfWait == nil:
 		s.addSpoiledAttempts(&w.Wait)
@@ -55,12 +62,20 @@ type lostHold struct {
 
 // lockLoss returns the hold whose loss the causes describe, or nil.
 func (s *search) lockLoss() *lostHold {
-	i := slices.IndexFunc(s.found, func(c Cause) bool { return c.Gone != nil || c.Kind == Promoted || c.Kind == reelected })
+	i := slices.IndexFunc(s.found, func(c Cause) bool {
+		return c.Gone != nil || c.Kind == Promoted || c.Kind == reelected || c.isLateWrite()
+	})
 	if i < 0 {
 		return nil
 	}
-	who := s.found[i].Who
-	l := &lostHold{holder: s.client(who), hold: s.last(ofKind(trace.Hold, who)), taken: s.past[len(s.past)-1].T}
+	return s.holdOf(s.found[i].Who)
+}
+
+func (c Cause) isLateWrite() bool { return c.Kind == WriterCrashed || c.Kind == WriteDelayed }
+
+// holdOf returns a client's last hold or, if it uses no lock, its last critical section. It is nil if there is none.
+func (s *search) holdOf(who string) *lostHold {
+	l := &lostHold{holder: s.client(who), hold: cmp.Or(s.last(ofKind(trace.Hold, who)), s.lastEnter(who)), taken: s.past[len(s.past)-1].T}
 	if l.holder == nil || l.hold == nil {
 		return nil
 	}
@@ -79,6 +94,61 @@ func (s *search) lockLoss() *lostHold {
 	until := max(slices.Index(s.all, l.finish), len(s.past))
 	l.disruptions = s.disruptions(s.all[slices.Index(s.all, l.attempt):until], involves(who))
 	return l
+}
+
+// addLossBehindLateWrite names the faults that cost a writer its lock while its write was in flight.
+func (s *search) addLossBehindLateWrite(l *lostHold) {
+	if !slices.ContainsFunc(s.found, Cause.isLateWrite) {
+		return
+	}
+	loss := *s
+	loss.found = nil
+	loss.explainLockLoss(l.holder, l.hold.Key)
+	for _, c := range loss.found {
+		if c.isFault() {
+			s.addFault(c)
+		}
+	}
+}
+
+// addEarlierJumps names as many of a node's earlier clock jumps as it takes to account for an early expiry.
+func (s *search) addEarlierJumps(l *lostHold) {
+	for _, k := range l.copies {
+		if !slices.ContainsFunc(s.found, func(c Cause) bool { return c.Kind == NodeClock && slices.Contains(c.Nodes, k.node) }) || k.removal == nil {
+			continue
+		}
+		jumps := filter(s.past, func(f *trace.Event) bool {
+			return isInjected(f) && f.What == trace.WhatClock && f.Who == string(k.node) && k.set.Seq < f.Seq && f.Seq < k.removal.Seq
+		})
+		unexplained := k.set.T.Add(k.ttl()).Sub(k.removal.T)
+		for _, f := range slices.Backward(jumps) {
+			if f.Offset > 0 && unexplained > k.ttl()/100 {
+				s.addFault(Cause{Kind: NodeClock, Who: l.hold.Who, Nodes: []trace.NodeID{k.node}, Event: f})
+			}
+			unexplained -= f.Offset
+		}
+	}
+}
+
+// addFailedRenewal names the faults on a failed renewal, if the causes blame the expiry on its timeout.
+func (s *search) addFailedRenewal(l *lostHold) {
+	i := slices.IndexFunc(s.found, func(c Cause) bool { return c.Kind == Unrenewed })
+	if i < 0 {
+		return
+	}
+	timeout := s.found[i].Event
+	renewal, _ := trace.ParseMsg(timeout.Msg)
+	decision := s.firstAfter(timeout, func(e *trace.Event) bool {
+		return e.Kind == trace.Decide && e.Who == l.hold.Who && e.Activity == renewal.Activity
+	})
+	if decision == nil || decision.OK {
+		return
+	}
+	for _, d := range l.disruptions {
+		if d.name.Activity == renewal.Activity && d.name.Attempt == renewal.Attempt && !slices.Contains(decision.Acks, d.name.Node) {
+			s.addFault(d.cause())
+		}
+	}
 }
 
 // addLostKeys names the faults behind the acquisitions and renewals that would have kept the holder's

@@ -132,6 +132,11 @@ func (s *search) explainKeyExpiry(c *trace.ClientInfo, hold *trace.Event, k *key
 	}
 }
 
+// isExpiry reports whether a cause says that a lock expired at the end of its TTL.
+func (c Cause) isExpiry() bool {
+	return slices.Contains([]string{Paused, Stalled, Unrenewed, WorkOverran, ExpiredBeforeEntry}, c.Kind) && c.Gone != nil && c.Gone.Kind == trace.Expire
+}
+
 // renewsAfter reports whether a client sent another renewal after the given one had run.
 func (s *search) renewsAfter(renewal *trace.Event) bool {
 	return slices.ContainsFunc(s.all, func(e *trace.Event) bool {

@@ -9,6 +9,28 @@ import (
 	"lockstep/sim/trace"
 )
 
+// explainOrigin finds the causes of the first deciding event. Damage may only reveal an earlier failure:
+// a stock is oversold long after an update was lost, and an update may be lost because the other client
+// wrote without its lock. So it goes back through these, until one has a cause.
+func (s *search) explainOrigin(e *trace.Event) {
+	origins := []*trace.Event{e}
+	if IsDamage(e) {
+		if earliest := first(s.all, IsDamage); earliest.T < e.T {
+			e, origins = earliest, []*trace.Event{earliest, e}
+		}
+		isStale := func(v *trace.Event) bool { return v.Rule == trace.RuleStaleWrite && v.Who == e.With && v.Seq < e.Seq }
+		if stale := last(s.all, isStale); stale != nil {
+			origins = slices.Insert(origins, 1, stale)
+		}
+	}
+	for _, origin := range origins {
+		s.past = s.all
+		if s.explainViolation(origin); len(s.found) > 0 {
+			return
+		}
+	}
+}
+
 // explainViolation finds the causes of an overlap, a foreign release, or a harmful or rejected
 // write.
 func (s *search) explainViolation(first *trace.Event) {
@@ -123,7 +145,7 @@ func (s *search) explainLockLoss(c *trace.ClientInfo, key string) {
 	if p != nil && slices.ContainsFunc(copies, func(k keyCopy) bool { return k.node == p.Node && k.removal != nil && k.removal.T > p.T }) {
 		s.addPromotion(PrimaryChanged, c, p)
 	}
-	for i, k := range rankRemovals(copies, nodes, present, need) {
+	for i, k := range s.usedByRival(rankRemovals(copies, nodes, present, need)) {
 		if i == 0 || !s.wouldHaveExpired(c, k, copies) {
 			s.explainKeyRemoval(c, hold, k)
 		}
@@ -143,6 +165,20 @@ func (s *search) explainLockLoss(c *trace.ClientInfo, key string) {
 	if lossNoticed != nil && s.inSection(string(c.ID), lossNoticed.T) {
 		s.add(Cause{Kind: LossIgnored, Who: string(c.ID), Event: lossNoticed})
 	}
+}
+
+// usedByRival returns the removed copies of a key whose nodes went on to grant it to another client, or
+// all of them if there are none. A node that stays down or out of reach gives nobody its vote.
+func (s *search) usedByRival(removed []*keyCopy) []*keyCopy {
+	used := filter(removed, func(k *keyCopy) bool {
+		return slices.ContainsFunc(s.history().Leases, func(l *history.Lease) bool {
+			return l.Node == k.node && l.Key == k.key && l.Owner != k.set.Who && l.Start.Seq >= k.removal.Seq
+		})
+	})
+	if len(used) == 0 {
+		return removed
+	}
+	return used
 }
 
 // wouldHaveExpired reports whether a copy of a key was removed early, but its TTL would have ended before
@@ -230,7 +266,11 @@ func (s *search) heldLock(who string) (hold *trace.Event, leases []*history.Leas
 func (s *search) explainKeyRemoval(c *trace.ClientInfo, hold *trace.Event, k *keyCopy) {
 	who := string(c.ID)
 	addCause := func(kind string, e *trace.Event) {
-		s.add(Cause{Kind: kind, Who: who, Nodes: []trace.NodeID{k.node}, Event: e, Gone: k.removal})
+		cause := Cause{Kind: kind, Who: who, Nodes: []trace.NodeID{k.node}, Event: e, Gone: k.removal}
+		// A lock expires once, although its copies may expire at different times and for different reasons.
+		if expiry := slices.IndexFunc(s.found, Cause.isExpiry); expiry < 0 || !cause.isExpiry() || s.found[expiry].sameExceptNodes(&cause) {
+			s.add(cause)
+		}
 	}
 	switch g := k.removal; g.Kind {
 	case trace.Fault:

@@ -49,7 +49,8 @@ func TestBranchVerdictIsPendingUntilReceived(t *testing.T) {
 // The comparison opens at once with the known verdicts, and is completed by the reply.
 func TestPartialComparison(t *testing.T) {
 	r := newHarness(t, clockJump, "")
-	r.crash()
+	r.seek(faultTime)
+	r.s.faults.inject(run.Action{Verb: run.Flush, Target: "n3"}) // it takes the place of the clock jump
 	r.settle()
 	r.s.Do("compare", "")
 	r.frame()
@@ -58,7 +59,7 @@ func TestPartialComparison(t *testing.T) {
 	}
 	r.s.Do("difference", "") // the divergence is not known yet
 	r.settle()
-	if !strings.Contains(r.view.text[VerdictThis], "invoice-42 was charged twice. n1 crashed") || !strings.HasPrefix(r.view.text[VerdictThat], "The outcome is the same: invoice-42 was charged twice. Redlock assumes") || strings.Count(r.view.text[VerdictThat], "charged twice") != 1 || r.view.text[Changed] != "" || !strings.Contains(r.view.text[Difference], "The branches diverge at 0.150 s") {
+	if !strings.Contains(r.view.text[VerdictThis], "invoice-42 was charged twice. A network partition separated A from n4 and n5. Flushing n3") || !strings.HasPrefix(r.view.text[VerdictThat], "The outcome is the same: invoice-42 was charged twice. Redlock assumes") || strings.Count(r.view.text[VerdictThat], "charged twice") != 1 || r.view.text[Changed] != "" || !strings.Contains(r.view.text[Difference], "The branches diverge at 0.150 s") {
 		t.Errorf("that %q, %q, %q", r.view.text[VerdictThat], r.view.text[Changed], r.view.text[Difference])
 	}
 }

@@ -75,6 +75,10 @@ func (x *explainer) describeCause(cause *because.Cause) string {
 		args = append(args, "command", quoted(strings.Join(e.Cmd, " ")))
 	case because.HolderCrashed, because.EntryExpired, because.ReleaseLost:
 		key = x.form(key, x.holdingSuffix(cause.Who))
+	case because.NodeClock:
+		if cause.Gone == nil {
+			key += ".earlier"
+		}
 	case because.WorkOverran:
 		if e != nil {
 			key += ".wrote"

@@ -49,7 +49,7 @@ func checkComplete(t *testing.T, name string, events []*trace.Event, v verdict.V
 			t.Errorf("%s: %s is missing from %q", name, rule, text)
 		}
 	}
-	if w, ok := because.OfWait(events); ok && v.Outcome == trace.VerdictGuarded && !mentions(regexp.MustCompile(`delayed|blocked|locked out`), w.Wait.Who) {
+	if w, ok := because.OfWait(events); ok && v.Outcome == trace.VerdictGuarded && !mentions(regexp.MustCompile(`delayed|waited|blocked|locked out`), w.Wait.Who) {
 		t.Errorf("%s: the wait of %s is missing from %q", name, w.Wait.Who, text)
 	}
 }

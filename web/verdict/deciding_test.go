@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockstep/sim/run"
+	"lockstep/sim/trace"
 	"lockstep/web/verdict"
 )
 
@@ -12,6 +13,7 @@ func TestDecidingFaultsAreNamedInOrder(t *testing.T) {
 	const (
 		short    = "clients.A.repeat.until=20s; clients.B.repeat.until=20s; "
 		single   = short + "cluster={single: {}}; "
+		redlock  = short + "cluster={independent: 5}; lock.kind=redlock; "
 		watchdog = "lock.watchdog=ttl*3/5; "
 		stall    = "{at: 3.4s, stall: {client: A, for: 8.5s}}"
 		late     = "clients.A.start=25s; clients.B.start=25s; clients.A.repeat.until=30s; clients.B.repeat.until=30s; "
@@ -21,11 +23,11 @@ func TestDecidingFaultsAreNamedInOrder(t *testing.T) {
 		says, omits []string
 	}{
 		{
-			set:  short + "cluster={independent: 5}; lock.kind=redlock; faults=[{at: 0s, partition: {cut: [[A], [n2, n4]]}}, {at: 1s, crash: {node: n3, restart: 1s}}]",
+			set:  redlock + "faults=[{at: 0s, partition: {cut: [[A], [n2, n4]]}}, {at: 1s, crash: {node: n3, restart: 1s}}]",
 			says: list("separated A from n2 and n4", "n3 crashed at 1 s"),
 		},
 		{
-			set:  short + "cluster={independent: 5}; lock.kind=redlock; faults=[{at: 0s, partition: {cut: [[A], [n2]]}}, {at: 1s, flush: {node: n3}}, " + stall + "]",
+			set:  redlock + "faults=[{at: 0s, partition: {cut: [[A], [n2]]}}, {at: 1s, flush: {node: n3}}, " + stall + "]",
 			says: list("stalled"), omits: list("partition", "Flushing"),
 		},
 		{set: single + watchdog + "faults=[{at: 1s, partition: {cut: [[A], [n1]]}}, " + stall + "]", says: list("separated A from n1", "stalled", "renewals timed out")},
@@ -34,6 +36,21 @@ func TestDecidingFaultsAreNamedInOrder(t *testing.T) {
 		{set: single + "faults=[{at: 0s, delay: {msg: A/1/write>stock, by: 3s}}]", says: list("delayed A’s write by 3 s", "expired at 5 s")},
 		{set: short + "cluster.replicated.lag=100ms; faults=[{at: 0s, partition: {cut: [[n1], [n2]]}}, {at: 1s, crash: {node: n1}}]", says: list("separated n1 from n2", "n1 crashed")},
 		{set: short + "faults=[{at: 5.9s, partition: {cut: [[B], [n1, n2, s1, s2, s3]]}}]", says: list("separated B from n1")},
+		{
+			set:  "cluster={single: {}}; lock.watchdog=ttl/3; faults=[{at: 1s, slow: {link: [A, stock], by: 4s}}, {at: 4.5s, crash: {client: A}}, {at: 5s, clock: {node: n1, jump: 3s}}]",
+			says: list("Latency between A and stock", "A crashed", "jumped +3 s", "B overwrote"),
+		},
+		{
+			set: redlock + "lock.watchdog=ttl/3; faults=[{at: 500ms, crash: {node: n5}}, {at: 1s, partition: {cut: [[A], [n1, n2]]}}, " +
+				"{when: {kind: phase, who: A, phase: write}, pause: {client: A, for: 8s}}]",
+			says: list("n5 had crashed", "separated A from n1 and n2", "A paused", "renewals timed out", "expired mid-job at 5 s"), omits: list("8.4 s"),
+		},
+		{
+			set:  redlock + "faults=[{at: 0s, partition: {cut: [[A], [n4, n5]]}}, {at: 500ms, crash: {node: n1}}, {at: 1s, flush: {node: n2}}]",
+			says: list("separated A from n4 and n5", "Flushing n2"), omits: list("n1"),
+		},
+		{set: single + "faults=[{at: 1s, clock: {node: n1, jump: 2s}}, {at: 2s, clock: {node: n1, jump: 1.5s}}]", says: list("+2 s at 1 s. ", "+1.5 s at 2 s, so")},
+		{set: single + "faults=[{at: 1s, clock: {node: n1, jump: 1s}}, {at: 2s, clock: {node: n1, jump: 9s}}]", says: list("+9 s at 2 s, so"), omits: list("+1 s")},
 		{set: late + "cluster={sharded: 3}; faults=[{at: 1s, crash: {node: n1}}]", says: list("n1 had crashed")},
 		{
 			set: late + "faults=[{at: 1s, crash: {sentinel: s1, restart: 20s}}, {at: 1s, crash: {sentinel: s2, restart: 20s}}, " +
@@ -60,6 +77,15 @@ func TestDecidingFaultsAreNamedInOrder(t *testing.T) {
 				t.Errorf("%s:\n%q decided nothing in %q", c.set, unwanted, why)
 			}
 		}
+	}
+}
+
+// The stall ends before A's work would have, so B acquires the lock no later than without it.
+func TestAWaitForAHaltedHolderIsNotCalledADelay(t *testing.T) {
+	stall := run.Action{At: trace.Time(2 * trace.Second), Verb: run.Stall, Of: run.OfClient, Target: "A", For: 2 * trace.Second}
+	got := verdict.Judge(catalog("en"), play(t, &run.Run{Scenario: "shop", Actions: []run.Action{stall}})).Headline
+	if want := "The data is intact, but B waited 2 s while A made no progress."; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -38,6 +38,8 @@ func stuckName(why *because.Why) string {
 		return "stuck.open"
 	case why.Wait.GaveUp:
 		return "stuck.gave-up"
+	case why.Inside != "": // the holder might have been working anyway, so the wait need not be a delay
+		return "stuck.behind"
 	}
 	return "stuck"
 }
@@ -55,7 +57,7 @@ func (x *explainer) headline() {
 		if len(because.AppliedWrites(x.events, "")) == 0 {
 			name += ".unwritten"
 		}
-		x.setHeadline(name, "who", wait.Who, "for", words.Rounded(x.phrases, wait.Duration()), "from", x.time(wait.From), "to", x.time(wait.To))
+		x.setHeadline(name, "who", wait.Who, "with", x.why.Inside, "for", words.Rounded(x.phrases, wait.Duration()), "from", x.time(wait.From), "to", x.time(wait.To))
 	default:
 		x.okHeadline()
 	}

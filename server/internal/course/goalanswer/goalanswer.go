@@ -43,6 +43,9 @@ func Of(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event,
 	}
 	if reason := sliderReason(c, x, events); reason != "" {
 		a.Reason = reason
+		if events[len(events)-1].Verdict == trace.VerdictStuck && !isHarm(general) { // "No damage" would play down the wait
+			a.Headline = verdict.Headline(c, events)
+		}
 	} else if !explainsMiss(x, general, decided) {
 		a.Reason = task(c, x, events)
 	} else if holder := liveVictim(x, events); holder != "" && general.Class == faultanswer.Damaged {
