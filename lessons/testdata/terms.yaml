@@ -17,6 +17,9 @@
   glossary: renewal
   ms: {use: pembaharuan, avoid: 'lanjutkan|\bpelanjutan'}
   zh: {use: 续期, avoid: 续约|续租}
+- concept: slow work
+  ms: {use: kerja perlahan}
+  zh: {use: 业务变慢, avoid: '处理变慢|拖慢(持锁者的)?业务'}
 - concept: watchdog
   glossary: watchdog
   ms: {use: pengawas}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
@@ -25,6 +26,25 @@ func (b *tab) pickCard(nth int, phase string) {
 	b.tapOn(currentMove(fmt.Sprintf(".repair-card:nth-child(%d)", nth)))
 	b.waitPhase("playing")
 	b.skipTo(phase)
+}
+
+// pointIn returns the point at a share of an element's width, halfway down.
+func (b *tab) pointIn(selector string, share float64) point {
+	b.t.Helper()
+	return eval[point](b, fmt.Sprintf(`(r => ({X: r.left + r.width * %g, Y: r.top + r.height / 2}))(document.querySelector(%q).getBoundingClientRect())`, share, selector))
+}
+
+// tapIn taps an element at a share of its width.
+func (b *tab) tapIn(selector string, share float64) {
+	b.t.Helper()
+	b.dispatchTouch(input.DispatchTouchEventTypeTouchStart, b.pointIn(selector, share))
+	b.dispatchTouch(input.DispatchTouchEventTypeTouchEnd)
+}
+
+// waitWords waits until the visible words of a result include one text, and lack another.
+func (b *tab) waitWords(with, without string) {
+	b.t.Helper()
+	b.wait(fmt.Sprintf(`(text => text.includes(%q) && !text.includes(%q))(document.querySelector(".challenge-text").innerText)`, with, without))
 }
 
 // A new visitor plays the rounds on a phone, with some wrong moves.
@@ -65,6 +85,10 @@ func TestRounds(t *testing.T) {
 	b.pickCard(2, "solved")
 	b.waitForText(shownSheet+" .strip-other", "Before")
 	b.waitForText(shownSheet+" .strip-own", "Watchdog")
+	eval[bool](b, `document.querySelector(".show-before").click(), true`)
+	b.waitWords("Without the repair\nSlow work for 8.5 s: Sold twice", "watchdog")
+	eval[bool](b, `document.querySelector(".show-before").click(), true`)
+	b.waitWords("The watchdog renews", "Sold twice")
 
 	// The playground's address continues with the first unsolved challenge.
 	eval[bool](b, `setTimeout(() => location.assign("/en/play")), true`)
@@ -87,14 +111,28 @@ func TestRounds(t *testing.T) {
 	b.tapOn(currentMove("a.finish"))
 	b.waitAcrossReloads(`location.href.endsWith("` + endingPath + `") && document.readyState === "complete"`)
 	b.waitInViewport(".rounds-ending h2", ".ending-table .zone-bad")
-	b.tapOn(`[data-cell="protect-the-stock/row-3"]`)
-	b.waitForText("dialog[open] .strip-own", "Redlock")
-	b.waitInViewport("dialog[open] .overlap", "dialog[open] .handle")
-	b.tapOn("dialog[open] .sheet-head button")
+	for share, outcome := range map[float64]string{0.2: "Sold twice", 0.85: "Stock correct"} { // a cell opens where it is tapped
+		b.tapIn(`[data-cell="survive-the-crash/row-2"]`, share)
+		b.waitForText("dialog[open] .strip-own", "Sentinel")
+		b.wait(`document.activeElement.getAttribute("aria-valuetext")?.endsWith("` + outcome + `")`)
+		b.waitInViewport("dialog[open] .handle")
+		b.tapOn("dialog[open] .sheet-head button")
+		b.wait(`!document.querySelector("dialog[open]")`)
+	}
 	eval[bool](b, `document.querySelector("#send-rounds").scrollIntoView(), true`)
 	eval[bool](b, `delete Navigator.prototype.share, true`) // as over plain HTTP
 	b.tapOn("#send-rounds")
 	b.wait(`document.querySelector(".ending-address input").value === "` + f.address + `rounds" && document.querySelector(".ending-address p").textContent !== ""`)
+	b.resize(screen{width: 1366, height: 768, reducedMotion: true})
+	b.waitForText(".ending-table .zone-label", "Rejected")
+	if shift := eval[float64](b, `(() => {
+		const top = () => document.querySelector(".ending-table").offsetTop, withField = top();
+		document.querySelector(".ending-address input").hidden = true;
+		document.querySelector(".ending-address p").textContent = "";
+		return withField - top();
+	})()`); shift != 0 {
+		t.Errorf("the address moves the table by %v px", shift)
+	}
 	eval[bool](b, `sessionStorage.clear(), setTimeout(() => location.assign("/rounds")), document.body.remove(), true`)
 	b.waitAcrossReloads(`document.querySelector("#send-rounds") !== null && document.readyState === "complete"`)
 
@@ -156,7 +194,13 @@ func TestAResultRestsOnItsStory(t *testing.T) {
 		b.resize(s)
 		b.waitInViewport(shownSheet+" .overlap", shownSheet+" .handle")
 	}
+	handle := b.pointIn(".handle", 0.5)
+	b.do(chromedp.MouseClickXY(handle.X, handle.Y)) // the arrow keys now move it, and not the playhead
+	b.press(kb.ArrowLeft)
+	b.press(kb.ArrowLeft)
+	b.waitWords("Slow work for 8 s: Sold twice", "You broke it")
 	g.clickOn(".show-lanes")
+	b.waitWords("You broke it", "Slow work for")
 	b.waitInViewport(".host .scene-motion .damaged")
 	if b.exists(".host [data-part=overlap]") {
 		t.Error("the boxes mark an overlap that has ended")
@@ -185,18 +229,23 @@ func TestDraggingTheFault(t *testing.T) {
 	b.waitPaint()
 	before := eval[string](b, state)
 
-	handle := eval[point](b, `(r => ({X: r.left + r.width / 2, Y: r.top + r.height / 2}))(document.querySelector(".handle").getBoundingClientRect())`)
+	b.tapIn(".handle", 0.9)
+	hears("8.75 s, Sold twice")
+	b.tapIn(".handle", 0.1)
+	hears("8.5 s, Sold twice")
+
+	handle := b.pointIn(".handle", 0.5)
 	b.dispatchTouch(input.DispatchTouchEventTypeTouchStart, handle)
 	for _, x := range []float64{handle.X - 40, handle.X - 100, 10} {
 		b.dispatchTouch(input.DispatchTouchEventTypeTouchMove, point{X: x, Y: handle.Y})
 	}
 	hears("0.25 s, Stock correct")
 	b.dispatchTouch(input.DispatchTouchEventTypeTouchEnd)
+	b.waitWords("Slow work for 0.25 s: Stock correct", "twice")
 	if b.exists(".strips .overlap") {
 		t.Error("a short delay has two holders")
 	}
 
-	eval[bool](b, `document.querySelector(".strips input").focus(), true`)
 	b.press(kb.End)
 	b.press(kb.ArrowLeft)
 	hears("9.25 s, Sold twice")

@@ -196,6 +196,23 @@ func (w *webKit) click(selector string) {
 	})
 }
 
+// drag moves the middle of an element sideways with the mouse.
+func (w *webKit) drag(selector string, dx int) {
+	w.t.Helper()
+	var at [2]int
+	script := fmt.Sprintf(`const r = document.querySelector(%q).getBoundingClientRect();
+		return [r.left + r.width / 2, r.top + r.height / 2].map(Math.round)`, selector)
+	if err := w.call("POST", "/execute/sync", webDriverParams{"script": script, "args": []any{}}, &at); err != nil {
+		w.t.Fatal(err)
+	}
+	w.post("/actions", webDriverParams{"actions": []webDriverParams{{"type": "pointer", "id": "mouse", "actions": []webDriverParams{
+		{"type": "pointerMove", "x": at[0], "y": at[1]},
+		{"type": "pointerDown", "button": 0},
+		{"type": "pointerMove", "x": at[0] + dx, "y": at[1]},
+		{"type": "pointerUp", "button": 0},
+	}}}})
+}
+
 // waitForPaint blocks until the middle of an element's first line of text has dark and light pixels.
 func (w *webKit) waitForPaint(selector string) {
 	w.t.Helper()

@@ -4,7 +4,8 @@ package browsertest
 
 import "testing"
 
-// A learner reads the overview, taps a node in the shop, and votes in a room that Chromium presents.
+// A learner reads the overview, taps a node in the shop, wins a round and drags its fault,
+// and votes in a room that Chromium presents.
 func TestWebKitJourney(t *testing.T) {
 	t.Parallel()
 	f := serve(t)
@@ -20,6 +21,15 @@ func TestWebKitJourney(t *testing.T) {
 	w.wait(startedJS + " && " + shopWaits)
 	w.click(`[aria-label="Crash n1"]`)
 	w.waitForText(".shop-story", "n1 crashes")
+
+	w.open(f.address + roundsPath[1:] + "outlast-the-lock")
+	w.wait(startedJS)
+	w.click(offeredTap("resource:stock"))
+	w.click(currentMove("[data-do=result]"))
+	w.wait(`document.querySelector("` + shownSheet + ` .overlap")`)
+	w.drag(shownSheet+" .handle", -350)
+	w.waitForText(".sheet-answer", "Stock correct")
+	w.wait(`!document.querySelector(".strips .overlap") && document.activeElement.matches(".strips input")`)
 
 	room := openRoom(t, f, "en/lesson/locks-in-ten-minutes")
 	w.open(f.address + "zh/room/" + room.code)

@@ -8,7 +8,7 @@
    * @typedef {object} Frames
    * @property {string} label
    * @property {number} initial
-   * @property {{x: number, said: string, svg: string}[]} positions
+   * @property {{x: number, said: string, caption: string, svg: string}[]} positions
    */
 
   /** How long a failed request is not repeated, in milliseconds. */
@@ -45,11 +45,12 @@
     address = "";
     /** The address of the reply that is shown or awaited. */
     url = "";
-    keepsPosition = false;
+    /** @type {number | undefined} where it opens, from 0 to 1; by default, at the challenge's own fault */
+    opensAt;
 
     /**
      * @param {Element} parent
-     * @param {(state: "loading" | "shown" | "failed") => void} changed
+     * @param {(state: "loading" | "shown" | "moved" | "failed") => void} changed
      */
     constructor(parent, changed) {
       this.changed = changed;
@@ -96,12 +97,24 @@
       }
       /** @type {Frames} */
       const frames = JSON.parse(reply);
-      const position = this.positions.length === frames.positions.length ? this.input.valueAsNumber : frames.initial;
+      const first = this.opensAt === undefined ? frames.initial : Math.round(this.opensAt * (frames.positions.length - 1));
+      const position = this.positions.length === frames.positions.length ? this.input.valueAsNumber : first;
       this.positions = frames.positions;
       this.input.max = String(frames.positions.length - 1);
       this.input.setAttribute("aria-label", frames.label);
       this.draw(position);
       this.changed("shown");
+    }
+
+    /**
+     * Shows a sheet afresh, even if it is the current one.
+     * @param {string} address
+     * @param {number} [at] see opensAt
+     */
+    open(address, at) {
+      this.opensAt = at;
+      this.url = "";
+      this.show(address);
     }
 
     /** @param {number} position */
@@ -117,13 +130,17 @@
       this.root.toggleAttribute("data-moved", true);
       this.root.toggleAttribute("data-tried", true);
       this.draw(position);
+      this.changed("moved");
     }
 
-    /** The whole picture is the track. A finger may be about to scroll, so it acts only once it moves sideways or lifts. */
+    /**
+     * The whole picture is the track, and a tap on one of the handle's arrows moves it by a step.
+     * A finger may be about to scroll, so it acts only once it moves sideways or lifts.
+     */
     followPointer() {
       const { root } = this;
       const slop = 4;
-      /** @type {{id: number, start: number, offset: number, xs: number[], dragging: boolean} | undefined} */
+      /** @type {{id: number, start: number, offset: number, xs: number[], step: number, dragging: boolean} | undefined} */
       let drag;
       /** @param {PointerEvent} event */
       const follow = ({ clientX }) => {
@@ -141,17 +158,24 @@
         const xs = this.positions.map(({ x }) => toScreen.e + toScreen.a * svg.viewBox.baseVal.width * x / 1000);
         const onHandle = event.clientY >= handle.top && event.clientX >= handle.left && event.clientX <= handle.right;
         const offset = onHandle ? event.clientX - xs[this.input.valueAsNumber] : 0;
-        drag = { id: event.pointerId, start: event.clientX, offset, xs, dragging: event.pointerType === "mouse" };
+        const third = handle.width / 3;
+        const step = onHandle ? Number(event.clientX > handle.right - third) - Number(event.clientX < handle.left + third) : 0;
+        drag = { id: event.pointerId, start: event.clientX, offset, xs, step, dragging: event.pointerType === "mouse" && !onHandle };
         root.setPointerCapture(event.pointerId);
+        if (!document.body.matches(".room-drive, .room-screen")) this.input.focus({ preventScroll: true }); // a clicker may send arrows
         if (drag.dragging) follow(event);
       });
+      root.addEventListener("mousedown", (event) => event.preventDefault()); // it would take the focus from the input
       root.addEventListener("pointermove", (event) => {
         if (drag?.id !== event.pointerId) return;
         drag.dragging ||= Math.abs(event.clientX - drag.start) > slop;
         if (drag.dragging) follow(event);
       });
       root.addEventListener("pointerup", (event) => {
-        if (drag?.id === event.pointerId) follow(event);
+        if (drag?.id !== event.pointerId) return;
+        const next = this.input.valueAsNumber + drag.step;
+        if (drag.dragging || drag.step === 0) follow(event);
+        else if (next in this.positions) this.moveTo(next);
       });
       root.addEventListener("lostpointercapture", () => { drag = undefined; });
     }
@@ -165,6 +189,7 @@
   const attachToStage = (stage, hosts) => {
     const goals = [...stage.querySelectorAll(/** @type {"div"} */ (".goal"))];
     const before = stage.querySelector(/** @type {"button"} */ (".show-before"));
+    const caption = stage.querySelector(".sheet-answer > b");
     /** @param {string | undefined} challenge */
     const goalOf = (challenge) => goals.find((goal) => goal.dataset.for === challenge)?.dataset;
 
@@ -189,8 +214,18 @@
       if (before) before.hidden = !shown || current.endsWith("/start/");
     };
     const sheet = new Sheet(hosts, (state) => {
-      loaded = state === "shown";
-      reveal();
+      if (state !== "moved") {
+        loaded = state === "shown";
+        reveal();
+      }
+      // The attempt's answer is about one run. For any other, the page shows the position's caption.
+      const isBefore = sheet.address !== current;
+      if (loaded && (isBefore || sheet.root.hasAttribute("data-moved"))) {
+        stage.dataset.sheet = isBefore ? "before" : "moved";
+        caption?.replaceChildren(sheet.positions[sheet.input.valueAsNumber].caption);
+      } else {
+        delete stage.dataset.sheet;
+      }
     });
     const update = () => {
       if (current !== address()) { // while the run plays, so that the sheet is ready for its result
@@ -212,6 +247,17 @@
   };
 
   /**
+   * Returns where a point lies between a cell's first and last position, from 0 to 1.
+   * @param {SVGRectElement} cell
+   * @param {number} clientX
+   */
+  const placeIn = (cell, clientX) => {
+    const { x } = new DOMPoint(clientX).matrixTransform(cell.getScreenCTM()?.inverse());
+    const first = Number(cell.dataset.first), last = Number(cell.dataset.last);
+    return Math.min(Math.max((x - first) / (last - first), 0), 1);
+  };
+
+  /**
    * Fills in the ending's table, and opens the sheet of a cell.
    * @param {HTMLElement} table
    */
@@ -223,8 +269,10 @@
     if (!picture || !status || !dialog || !story) return;
     document.body.append(dialog);
     const sheet = new Sheet(story, (state) => {
+      if (state === "moved") return;
       if (state !== "shown") sheet.picture.textContent = state === "failed" ? status.dataset.failed ?? "" : "";
       sheet.input.hidden = state !== "shown";
+      if (state === "shown") sheet.input.focus({ preventScroll: true });
     });
 
     let url = "";
@@ -240,13 +288,14 @@
 
     /** @param {Event} event */
     const open = (event) => {
-      const cell = event.target instanceof SVGElement && event.target.dataset.cell ? event.target : null;
+      const cell = event.target instanceof SVGRectElement && event.target.dataset.cell ? event.target : null;
       if (!cell) return;
       event.preventDefault();
       event.stopPropagation(); // the stage has the same keys
+      const at = event instanceof MouseEvent ? placeIn(cell, event.clientX) : undefined;
       dialog.querySelector("h2")?.replaceChildren(cell.dataset.title ?? "");
       dialog.showModal();
-      sheet.show(`${table.dataset.table}${cell.dataset.cell}/`);
+      sheet.open(`${table.dataset.table}${cell.dataset.cell}/`, at);
     };
     picture.addEventListener("click", open);
     picture.addEventListener("keydown", (event) => {

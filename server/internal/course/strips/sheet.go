@@ -89,9 +89,10 @@ type Frames struct {
 
 // A Frame is a sheet at one position.
 type Frame struct {
-	X    int    `json:"x"`    // of the fault, in thousandths of the picture's width
-	Said string `json:"said"` // the value and the outcome, for screen readers
-	SVG  string `json:"svg"`
+	X       int    `json:"x"`       // of the fault, in thousandths of the picture's width
+	Said    string `json:"said"`    // the value and the outcome, for screen readers
+	Caption string `json:"caption"` // the same with the fault's name, for the text below the picture
+	SVG     string `json:"svg"`
 }
 
 // Frames draws every position. o.ID must be unique on the page.
@@ -99,10 +100,12 @@ func (s *Sheet) Frames(o draw.Options) *Frames {
 	frames, own := &Frames{Label: s.control.Label, Initial: s.control.Initial}, s.rows[s.own].strip
 	for i := range own.positions {
 		_, label := own.positions[i].describe(s.words, s.control)
+		value := seconds(s.words, s.control.Values[i])
 		frames.Positions = append(frames.Positions, Frame{
-			X:    int(s.xs[i] * 1000 / s.storyArea().W),
-			Said: s.words.Say("challenge.strips.value", "value", seconds(s.words, s.control.Values[i]), "outcome", label),
-			SVG:  string(s.Picture(i, o).SVG()),
+			X:       int(s.xs[i] * 1000 / s.storyArea().W),
+			Said:    s.words.Say("challenge.strips.value", "value", value, "outcome", label),
+			Caption: s.words.Say("challenge.strips.caption."+own.varies(), "fault", s.control.Label, "value", value, "outcome", label),
+			SVG:     string(s.Picture(i, o).SVG()),
 		})
 	}
 	return frames
@@ -157,7 +160,7 @@ func (s *Sheet) Picture(position int, o draw.Options) *draw.Picture {
 	description, zones := story.Describe(always), make([][]zone, len(s.rows))
 	for i, row := range s.rows {
 		zones[i] = place(row.strip.zones(s.words, s.control), xs, top+draw.Unit(i)*pitch, s.layout.stripHeight)
-		description += " " + describeZones(s.words, s.control, row.Name, zones[i])
+		description += " " + row.strip.describeZones(s.words, s.control, row.Name, zones[i])
 	}
 
 	p := new(draw.Picture)
@@ -175,7 +178,7 @@ func (s *Sheet) Picture(position int, o draw.Options) *draw.Picture {
 		p.Begin("strip", "", class, 0, 0)
 		drawGrounds(p, zones[i])
 		p.Line("strip-tie", x, y-stripGap, x, y+s.layout.stripHeight)
-		drawLabels(p, zones[i])
+		drawLabels(p, zones[i], zone.sign)
 		drawText(p, "strip-name", xs[len(xs)-1]+nameGap, zones[i][0].box.MidY(), shorten(row.Name, nameSize, maxNameWidth))
 		p.End()
 	}

@@ -92,6 +92,10 @@ func (s *Strip) findMoved(c *repairs.Control) bool {
 	return false
 }
 
+// varies returns "at" if the slider sets when a fault begins, and "for" if it sets how long it lasts.
+// Phrases end in these words.
+func (s *Strip) varies() string { return [...]string{"at", "for"}[s.moved%2] }
+
 // read judges one position, and keeps the events of its story.
 func (s *Strip) read(p *position, c *repairs.Control, events []trace.Event) error {
 	if !timechart.HasStory(&events[0]) {

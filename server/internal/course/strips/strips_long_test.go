@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"html"
+	"math"
 	"regexp"
 	"strconv"
 	"strings"
@@ -111,8 +112,30 @@ func TestBuiltInStrips(t *testing.T) {
 						t.Errorf("%s: the story does not agree with the tone %s", name, tone)
 					}
 					checkLabels(t, name, frame.SVG, s.layout)
+					if lang == "zh" && i == s.control.Initial && !strings.Contains(s.story(i).Describe(math.MaxInt64), s.control.Label) {
+						t.Errorf("%s: the story and the handle have different terms for the fault", name)
+					}
 				}
 			})
+		}
+	})
+
+	t.Run("table", func(t *testing.T) {
+		for _, lang := range phrase.Languages {
+			table := NewTable(coursetest.Phrases(t, lang), builtInGame(t, lang))
+			if err := table.Load(t.Context(), cache); err != nil {
+				t.Fatal(err)
+			}
+			svg := string(table.Picture(Layouts["short"], true, draw.Options{Lang: lang}).SVG())
+			checkLabels(t, lang, svg, Layouts["short"])
+			if lang != "en" {
+				continue
+			}
+			for text, want := range map[string]int{"at 0.1–4 s": 1, "up to 9.5 s": 2, "✓*": 2, "Rejected": 1, "Stock correct": 1} {
+				if got := strings.Count(svg, ">"+text+"</text>"); got < want {
+					t.Errorf("%q appears %d times, want %d", text, got, want)
+				}
+			}
 		}
 	})
 }
@@ -129,7 +152,7 @@ func checkLabels(t *testing.T, name, svg string, layout Layout) {
 	var boxes []box
 	for _, m := range label.FindAllStringSubmatch(svg, -1) {
 		class, text := m[1], html.UnescapeString(m[4])
-		size, bold := textSize, !strings.Contains(class, "muted") && !strings.Contains(class, "on-") || strings.Contains(class, "zone-label")
+		size, bold := textSize, !strings.Contains(class, "muted") && !strings.Contains(class, "strip-range") && !strings.Contains(class, "on-") || strings.Contains(class, "zone-label")
 		if strings.Contains(class, "finding-text") || strings.Contains(class, "strip-name") {
 			size = nameSize
 		}

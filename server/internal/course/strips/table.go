@@ -10,6 +10,7 @@ import (
 	"lockstep/server/internal/course/rounds"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
+	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
 )
@@ -93,7 +94,6 @@ func (t *Table) Load(ctx context.Context, cache *Cache) (err error) {
 // Picture draws the table at the width of a layout. Before Load, its cells are empty. If interactive
 // is set, each cell is a button whose data-cell is the path of its sheet: CHALLENGE/row-N.
 func (t *Table) Picture(layout Layout, interactive bool, o draw.Options) *draw.Picture {
-	const headHeight, legendHeight = 38 * px, 24 * px
 	height, gap, total := 26*px, 6*px, draw.Unit(layout.Width)*px
 	if layout.roomy {
 		height, gap = 44*px, 12*px
@@ -103,22 +103,30 @@ func (t *Table) Picture(layout Layout, interactive bool, o draw.Options) *draw.P
 		names = max(names, min(width(row.Name, nameSize), total/3))
 	}
 	pitch := (total - names - 6*px) / draw.Unit(len(t.columns))
+	const lineHeight = 15 * px
+	headHeight, headings := draw.Unit(0), make([][]string, len(t.columns))
+	for i, x := range t.columns {
+		headings[i] = headingLines(x.Control.Label, pitch)
+		headHeight = max(headHeight, 23*px+draw.Unit(len(headings[i]))*lineHeight)
+	}
 	rowY := func(row int) draw.Unit { return headHeight + draw.Unit(row)*(height+gap) }
 
 	p := new(draw.Picture)
 	p.Reset(0, o)
-	p.Width, p.Height, p.Class, p.Hands = layout.Width, int((rowY(len(t.rows))+legendHeight)/px), "strip-table", interactive
+	p.Width, p.Class, p.Hands = layout.Width, "strip-table", interactive
 	p.Label = t.words.Say("challenge.strips.table")
 	var description []string
-	var unnamed []zone
+	var key legend
 	p.Begin("table", "", "strip strip-own", 0, 0)
 	for i, row := range t.rows {
 		drawText(p, "strip-name", 2*px, rowY(i)+height/2, shorten(row.Name, nameSize, names))
 	}
 	for column, x := range t.columns {
 		c, cell := x.Control, draw.At(names+4*px+gap+draw.Unit(column)*pitch, 0, pitch-gap, height)
-		drawText(p, "strip-name mid", cell.MidX(), 10*px, shorten(c.Label, nameSize, pitch))
-		drawText(p, "strip-range mid", cell.MidX(), 26*px, t.words.Say("challenge.strips.up-to", "value", seconds(t.words, slices.Max(c.Values))))
+		for i, line := range headings[column] {
+			drawText(p, "strip-name mid", cell.MidX(), headHeight-13*px-draw.Unit(len(headings[column])-i)*lineHeight, line)
+		}
+		drawText(p, "strip-range mid", cell.MidX(), headHeight-12*px, t.describeRange(column))
 		xs := make([]draw.Unit, len(c.Values))
 		for i := range xs {
 			xs[i] = cell.X + overhang + (cell.W-2*overhang)*draw.Unit(i)/draw.Unit(len(xs)-1)
@@ -129,15 +137,16 @@ func (t *Table) Picture(layout Layout, interactive bool, o draw.Options) *draw.P
 				continue
 			}
 			zones := place(t.strips[column][i].zones(t.words, c), xs, cell.Y, height)
-			said := describeZones(t.words, c, row.Name, zones)
+			said := t.strips[column][i].describeZones(t.words, c, row.Name, zones)
 			drawGrounds(p, zones)
-			unnamed, description = append(unnamed, drawLabels(p, zones)...), append(description, said)
+			drawLabels(p, zones, key.mark)
+			description = append(description, said)
 			if interactive {
 				drawButton(p, cell, x.ID+"/row-"+strconv.Itoa(i), row.Name+" · "+c.Label, said)
 			}
 		}
 	}
-	drawLegend(p, unnamed, total-2*px, rowY(len(t.rows))+legendHeight/2-2*px)
+	p.Height = int(key.draw(p, total-2*px, rowY(len(t.rows))) / px)
 	p.End()
 	p.BeginDescription()
 	p.Escape(strings.Join(description, " "))
@@ -145,6 +154,31 @@ func (t *Table) Picture(layout Layout, interactive bool, o draw.Options) *draw.P
 	return p
 }
 
+// headingLines fits a column's heading in one line or, if it has several words, in two.
+func headingLines(text string, room draw.Unit) []string {
+	words := strings.Fields(text)
+	if len(words) < 2 || width(text, nameSize) <= room {
+		return []string{shorten(text, nameSize, room)}
+	}
+	half := len(words) / 2
+	return []string{shorten(strings.Join(words[:half], " "), nameSize, room), shorten(strings.Join(words[half:], " "), nameSize, room)}
+}
+
+// describeRange says what a column's slider varies. Only its strips know that, so it is empty without any.
+func (t *Table) describeRange(column int) string {
+	if t.strips == nil || cmp.Or(t.strips[column]...) == nil {
+		return ""
+	}
+	const tenth = 100 * trace.Millisecond
+	values := t.columns[column].Control.Values
+	from, to := values[0], values[len(values)-1]
+	if to-from >= trace.Second { // a phone has no room for more digits
+		from = (from + tenth/2) / tenth * tenth
+	}
+	return t.words.Say("challenge.strips.range."+cmp.Or(t.strips[column]...).varies(), "from", trace.Decimal(int64(from), 6), "to", seconds(t.words, to))
+}
+
+// drawButton covers a cell. Its data-first and data-last are the x of the outer positions.
 func drawButton(p *draw.Picture, b draw.Box, path, title, label string) {
 	p.S(`<rect class="strip-cell" role="button" tabindex="0" rx="4"`)
 	for _, attr := range [][2]string{{"data-cell", path}, {"data-title", title}, {"aria-label", label}} {
@@ -152,29 +186,11 @@ func drawButton(p *draw.Picture, b draw.Box, path, title, label string) {
 		p.Escape(attr[1])
 		p.S(`"`)
 	}
+	p.Attr("data-first", b.X+overhang)
+	p.Attr("data-last", b.Right()-overhang)
 	p.Attr("x", b.X)
 	p.Attr("y", b.Y)
 	p.Attr("width", b.W)
 	p.Attr("height", b.H)
 	p.S("/>")
-}
-
-// drawLegend names the first zone of each tone, in a line that ends at right.
-func drawLegend(p *draw.Picture, zones []zone, right, y draw.Unit) {
-	const key = 18 * px
-	for _, tone := range []string{toneStopped, toneBad, "warning", toneGood} {
-		i := slices.IndexFunc(zones, func(z zone) bool { return z.tone == tone })
-		if i < 0 {
-			continue
-		}
-		z := zones[i]
-		left := right - width(z.label, textSize) - key - 4*px
-		if left < 0 {
-			return
-		}
-		z.box, right = draw.At(left, y-key/2, key, key), left-8*px
-		drawGrounds(p, []zone{z})
-		drawLabels(p, []zone{z})
-		drawText(p, "strip-range", left+key+4*px, y, z.label)
-	}
 }

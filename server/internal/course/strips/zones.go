@@ -64,25 +64,26 @@ func drawGrounds(p *draw.Picture, zones []zone) {
 	}
 }
 
-// drawLabels names each zone, or gives it only its sign if it is too short. It returns the zones that have no name.
-func drawLabels(p *draw.Picture, zones []zone) (unnamed []zone) {
+func (z zone) sign() string { return signs[z.tone] }
+
+// drawLabels names each zone, or gives it only a mark if it is too short.
+func drawLabels(p *draw.Picture, zones []zone, mark func(zone) string) {
 	for _, z := range zones {
-		text := signs[z.tone] + " " + z.label
+		text := z.sign() + " " + z.label
 		if width(text, textSize) > z.box.W-6*px {
-			text, unnamed = signs[z.tone], append(unnamed, z)
+			text = mark(z)
 		}
 		if width(text, textSize) <= z.box.W {
 			drawText(p, "zone-label on-"+z.tone, z.box.MidX(), z.box.MidY(), text)
 		}
 	}
-	return unnamed
 }
 
 // describeZones returns the text alternative of a strip.
-func describeZones(say phrase.Catalog, c *repairs.Control, name string, zones []zone) string {
+func (s *Strip) describeZones(say phrase.Catalog, c *repairs.Control, name string, zones []zone) string {
 	var sentences []string
 	for _, z := range zones {
-		sentences = append(sentences, say.Say("challenge.strips.zone",
+		sentences = append(sentences, say.Say("challenge.strips.zone."+s.varies(),
 			"name", name, "fault", c.Label, "from", seconds(say, c.Values[z.first]), "to", seconds(say, c.Values[z.last]), "outcome", z.label))
 	}
 	return strings.Join(sentences, " ")
