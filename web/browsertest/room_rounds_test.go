@@ -113,6 +113,7 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 	presenter.skipTo("solved")
 	phone.waitForText(".score-verdict", "You chose Crash B")
 	phone.waitForText("[data-part=attempt-headline]", "The class broke it")
+	phone.waitInViewport(shownSheet + " .handle")
 	h.next("Repair")
 	phone.waitForText(".ballot-status", "Tap a card")
 	phone.enterOn(currentMove(".repair-card"))

@@ -45,7 +45,12 @@ func TestWebKitJourney(t *testing.T) {
 func TestSafari16PaintsARound(t *testing.T) {
 	t.Parallel()
 	w := startWPE(t)
-	w.open(serve(t).address + "en/lesson/break-the-shop/outlast-the-lock")
+	rounds := serve(t).address + roundsPath[1:]
+	w.open(rounds + "outlast-the-lock")
 	w.waitForText(".moment-name", "holds the lock")
 	w.waitForPaint(".moment-name")
+
+	w.open(rounds + "keep-the-lock")
+	w.waitForText(shownSheet+" .finding-text.halo", "lock expires")
+	w.waitForPaint(shownSheet + " .finding-text.halo")
 }

@@ -190,14 +190,13 @@
     const goals = [...stage.querySelectorAll(/** @type {"div"} */ (".goal"))];
     const before = stage.querySelector(/** @type {"button"} */ (".show-before"));
     const caption = stage.querySelector(".sheet-answer > b");
-    /** @param {string | undefined} challenge */
-    const goalOf = (challenge) => goals.find((goal) => goal.dataset.for === challenge)?.dataset;
 
     /** Returns the address of the shown run's sheet, or "". A break's solution is the start of its repair. */
     const address = () => {
       const { challenge, shown } = stage.dataset;
-      const goal = goalOf(challenge);
-      const repair = [goal?.solution, goal?.winningTaps].includes(shown) && goalOf(goal?.repair)?.strips;
+      const index = goals.findIndex(({ dataset }) => dataset.for === challenge);
+      const goal = goals[index]?.dataset;
+      const repair = goal?.kind === "break" && [goal.solution, goal.winningTaps].includes(shown) && goals[index + 1]?.dataset.strips;
       if (repair) return `${repair}start/`;
       if (!goal?.strips) return "";
       const cards = [...stage.querySelectorAll(`.moves[data-for="${challenge}"] [data-card]`)];
