@@ -29,7 +29,10 @@ func (a Address) isVirtual() bool {
 // returns none if the system cannot list them.
 func Addresses() []Address {
 	var list []Address
-	interfaces, _ := net.Interfaces()
+	interfaces, err := net.Interfaces()
+	if err != nil {
+		return rank(adapterAddresses())
+	}
 	for _, i := range interfaces {
 		if i.Flags&net.FlagRunning == 0 {
 			continue
