@@ -161,7 +161,7 @@ func (r *run) onQuorum(change *trace.Event) finding {
 	n := len(r.states.At(at).Up(r.nodes)) - lacking
 	args := []string{"who", who, "n", strconv.Itoa(n), "total", strconv.Itoa(len(r.nodes)), "need", strconv.Itoa(r.need)}
 	switch {
-	case n >= r.need && r.crashedBy(at) < r.need:
+	case n >= r.need && r.riskedBy(at) < r.need:
 		return finding{majority, r.say(key, args...), at}
 	case n >= r.need: // with other timing, so many crashes can lose a lock
 		return finding{inTime, r.say(key, args...), at}
@@ -171,15 +171,19 @@ func (r *run) onQuorum(change *trace.Event) finding {
 	return finding{kind: idle, at: change}
 }
 
-// crashedBy counts the lock's nodes that have crashed at some time up to e.
-func (r *run) crashedBy(e *trace.Event) int {
-	spared := r.nodes
-	for _, s := range r.states {
-		if s.Since.Seq <= e.Seq {
-			spared = s.Up(spared)
+// riskedBy counts the lock's nodes that have had, up to e, a crash that could have lost a key.
+func (r *run) riskedBy(e *trace.Event) (count int) {
+	for _, n := range r.start.Nodes {
+		risks := func(f *trace.Event) bool {
+			keeps := f.Data == trace.DataKeep || f.Data == trace.DataPolicy && n.Fsync == trace.FsyncAlways
+			crash := f.What == trace.WhatCrash && !keeps || f.What == trace.WhatRestart && f.Data == trace.DataLose
+			return isChange(f) && f.Who == string(n.ID) && crash
+		}
+		if f := r.first(r.start, r.end, risks); f != nil && f.Seq <= e.Seq && slices.Contains(r.nodes, n.ID) {
+			count++
 		}
 	}
-	return len(r.nodes) - len(spared)
+	return count
 }
 
 // takeover answers a change while the only node that grants the lock is down. What matters is the

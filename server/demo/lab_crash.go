@@ -39,7 +39,7 @@ func crashGuide(s situation) labStep {
 		return s.revive(noQuorumStep, stopped...)
 	case s.can(verbAcquire, "A"):
 		return act(firstStep, verbAcquire, "A")
-	case len(stopped) == 0:
+	case len(stopped) == 0 && !s.nodeFailed:
 		return s.kill("kill-held-node", "n1")
 	}
 	return act("rival", verbAcquire, "B")

@@ -38,6 +38,7 @@ type situation struct {
 	written    bool   // a client has changed the resource
 	expired    bool   // no key has any TTL left
 	persistent bool   // a key may outlast that wait
+	nodeFailed bool   // a node has crashed or paused since the lock was last acquired
 	longWait   bool   // a key is far from expiring
 }
 
@@ -50,6 +51,10 @@ func (l *Lab) situation() situation {
 		controls: controls, holder: l.holder, answered: l.answer >= 0 || l.settled, written: l.state.Resources[0].Version > 0,
 		expired: left == 0, longWait: left > minManualTTL, progress: l.progress,
 	}
+	last := l.state.Latest(func(e *trace.Event) bool {
+		return e.Kind == trace.Hold || e.Kind == trace.Fault && slices.Contains(redlockNodes, e.Who)
+	})
+	s.nodeFailed = last != nil && last.Kind == trace.Fault
 	for i := range l.state.Nodes {
 		n := &l.state.Nodes[i]
 		if id := string(n.ID); n.Down || l.paused[id] {

@@ -51,11 +51,12 @@ func TestRestartedNodesHaveWhatTheyPersisted(t *testing.T) {
 	for name, c := range map[string]struct {
 		before, after string // the commands around A's acquisition
 		want          string
+		headline      string
 	}{
-		"the append-only file": {"AOF", "PING", kept},
-		"a later snapshot":     {"PING", "SAVE", kept},
-		"an earlier snapshot":  {"SAVE", "PING", lost},
-		"no persistence":       {"PING", "PING", lost},
+		"the append-only file": {"AOF", "PING", kept, "No damage. "},
+		"a later snapshot":     {"PING", "SAVE", kept, "No damage this time. "},
+		"an earlier snapshot":  {"SAVE", "PING", lost, "An item is sold twice. "},
+		"no persistence":       {"PING", "PING", lost, "An item is sold twice. "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -73,9 +74,12 @@ func TestRestartedNodesHaveWhatTheyPersisted(t *testing.T) {
 				perform(t, x.lab, id, verbKill, verbRestart, verbKill, verbRestart)
 			}
 			x.wantTruePicture()
+			if step, _ := x.lab.suggest(); step != "rival" {
+				t.Errorf("after the restarts, the guide suggests %q", step)
+			}
 			perform(t, x.lab, "B", verbAcquire)
-			if got := x.wantFinish(c.want); strings.Contains(got, "Outside") || strings.Contains(got, "B was refused") != (c.want == kept) {
-				t.Error("the conclusion blames an outside change, or is wrong about B")
+			if got := x.wantFinish(c.want); !strings.HasPrefix(got, c.headline) || strings.Contains(got, "Outside") || strings.Contains(got, "B was refused") != (c.want == kept) {
+				t.Error("the conclusion has the wrong headline, blames an outside change, or is wrong about B")
 			}
 		})
 	}
