@@ -1,18 +1,38 @@
-// Fills the screen. A page loses that when it reloads for a demo or another lesson, and browsers
-// allow it back only after a key press or a click.
-import { onAction, role } from "./dom.js";
-import { recall, remember } from "./tab-memory.js";
+// Fills the screen, and keeps it filled when the page must reload for a demo or another lesson. A
+// new document could ask for the screen only after a key press, so the one that has it stays, and
+// shows its successors in a frame.
+import { create, onAction, role } from "./dom.js";
+import { disconnect } from "./socket.js";
 
-const fill = () => document.documentElement.requestFullscreen?.().catch(() => {}); // the browser may refuse
+const frameClass = "next-page";
 
-function restore() {
-  if (!recall("fullscreen")) return;
-  remember("fullscreen", "");
-  if (!document.fullscreenElement) fill();
+/** The document that can fill the screen. */
+const outer = frameElement?.className === frameClass ? parent.document : document;
+
+/**
+ * Replaces this page with a new copy in a frame, if it fills the screen.
+ * @returns {boolean} whether it does
+ */
+export function reloadInFrame() {
+  if (document.fullscreenElement !== document.documentElement) return false;
+  disconnect();
+  const address = new URL(location.href);
+  address.searchParams.set("framed", ""); // browsers refuse a frame with its parent's address
+  const frame = create("iframe", { className: frameClass, src: address.href, title: document.title });
+  const focusFrame = () => frame.contentWindow?.focus();
+  frame.addEventListener("load", () => {
+    const page = frame.contentDocument;
+    if (!page) return location.reload(); // the server is down, or a proxy forbids frames
+    if (page.location.pathname !== location.pathname) return location.assign(page.location.href); // a link was followed
+    document.documentElement.dataset.replaced = "";
+    focusFrame();
+  });
+  addEventListener("focus", focusFrame);
+  document.addEventListener("fullscreenchange", () => document.fullscreenElement || location.reload());
+  document.documentElement.append(frame);
+  return true;
 }
 
 if (role !== "view") {
-  onAction("fullscreen", () => (document.fullscreenElement ? document.exitFullscreen() : fill()));
-  addEventListener("beforeunload", () => document.fullscreenElement && remember("fullscreen", "yes"));
-  for (const type of ["keyup", "click"]) addEventListener(type, restore, true);
+  onAction("fullscreen", () => (outer.fullscreenElement ? outer.exitFullscreen() : outer.documentElement.requestFullscreen?.().catch(() => {}))); // the browser may refuse
 }

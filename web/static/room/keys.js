@@ -1,6 +1,5 @@
 // Keyboard shortcuts of a room. They take precedence over the stage's.
 import { button, find, role, runAction } from "./dom.js";
-import "./fullscreen.js";
 import { state } from "./state.js";
 import { inWhatIf } from "./what-if.js";
 

@@ -54,6 +54,7 @@ let socket = null;
 let retryTimer;
 /** The server has said that it lacks the room, and no server has shown the room since. */
 let missing = false;
+let closedForGood = false;
 let failures = 0;
 let lastFrameAt = 0;
 let silent = 0; // seconds since the last frame or connection attempt
@@ -87,7 +88,7 @@ function settle({ ack, no, why }) {
 export function connect() {
   clearTimeout(retryTimer);
   retryTimer = undefined;
-  if (socket) return;
+  if (socket || closedForGood) return;
   const url = new URL(document.body.dataset.socket ?? "", location.href);
   url.protocol = url.protocol.replace("http", "ws");
   url.search = String(new URLSearchParams({ lang: document.documentElement.lang, role, keepalive: "1", tallies: "1", seq: String(cursor.seq), epoch: cursor.epoch }));
@@ -101,6 +102,13 @@ export function connect() {
   ws.onopen = () => (silent = 0);
   ws.onmessage = ({ data }) => ws === socket && receive(data);
   ws.onclose = ({ code }) => ws === socket && disconnected(code);
+}
+
+/** Leaves the room for good, without telling the listeners. */
+export function disconnect() {
+  closedForGood = true;
+  socket?.close();
+  socket = null;
 }
 
 /** @param {string | ArrayBuffer} data */

@@ -1,5 +1,6 @@
 // The room as this page knows it, assembled from the socket's frames.
 import { preserveFocus, role } from "./dom.js";
+import { reloadInFrame } from "./fullscreen.js";
 import { cursor, onClose, onFrame, send } from "./socket.js";
 
 /** @typedef {import("./frames.js").Frame} Frame */
@@ -88,7 +89,7 @@ let reloading = false;
 
 /** Reloads the page at most once, because a second call would restart the request. */
 export function reload() {
-  if (!reloading) location.reload();
+  if (!reloading && !reloadInFrame()) location.reload();
   reloading = true;
 }
 
