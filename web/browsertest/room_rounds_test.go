@@ -125,6 +125,9 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 	h.next("Vote again")
 	h.next("show a hint")
 	phone.waitForText(".ballot-hint", "slowest order")
+	phone.emulate(screen{width: 375, height: 553, touch: true, reducedMotion: true})
+	phone.wait(`((box) => box(".ballot-hint").bottom <= box(".frame-text").bottom && box(".repair-cards").bottom <= box(".room-foot").top)(
+		(selector) => [...document.querySelectorAll(selector)].find((e) => e.checkVisibility()).getBoundingClientRect())`)
 	h.next("Play the solution")
 	presenter.waitPhase("playing")
 	presenter.skipTo("solved")
@@ -152,6 +155,41 @@ func TestPresentHasFewControlsAndFitsALaptop(t *testing.T) {
 	p.clickRoomAction("layout")
 	p.reload()
 	p.wait(followingJS + ` && document.querySelector("[data-room-do=start-over]").checkVisibility()`)
+}
+
+func TestPresentShowsWholeLinesAndItsNotesDuringAPoll(t *testing.T) {
+	t.Parallel()
+	p := openRoom(t, serve(t), "zh/lesson/one-node-is-not-enough").presenter
+	p.emulate(screen{width: 1366, height: 768})
+	p.clickRoomAction("predict")
+	p.clickRoomAction("layout")
+	p.wait(`"present" in document.body.dataset && document.querySelector(".poll").checkVisibility()`)
+	lines := func(selector string) float64 {
+		return eval[float64](p.tab, fmt.Sprintf(`((e) => e.clientHeight / parseFloat(getComputedStyle(e).lineHeight))(document.querySelector(%q))`, selector))
+	}
+	if next, notes := lines(".prompter-next > p"), lines(".prompter-notes"); next < 2.95 || next > 3.05 || notes < 4 {
+		t.Errorf("Next has room for %.1f lines and the notes for %.1f, want 3 and at least 4", next, notes)
+	}
+}
+
+// The rounds, like a demo, have their own stage, so the page reloads on leaving them.
+func TestTheProjectorStaysInFullScreenThroughReloads(t *testing.T) {
+	t.Parallel()
+	h := openHall(t)
+	p := h.presenter
+	p.navigate(h.address + "/screen")
+	p.waitBallot("open")
+	p.press("f")
+	p.wait(`document.fullscreenElement !== null`)
+	const framed = `document.querySelector(".next-page")?.contentDocument`
+	for _, c := range []struct{ lesson, topic string }{{"one-node-is-not-enough", "lesson"}, {"break-the-shop", "rounds"}} {
+		eval[bool](p, fmt.Sprintf(`fetch("move", {method: "POST", body: new URLSearchParams({lesson: %q})}).then((reply) => reply.ok)`, c.lesson))
+		p.wait(fmt.Sprintf(`((page) => page?.body?.dataset.status === "open" && page.readyState === "complete" && !!page.querySelector(".stage[data-rounds]") === %t)(%s)`, c.topic == "rounds", framed))
+	}
+	p.press("b")
+	p.wait(`document.fullscreenElement !== null && !document.body.checkVisibility() && "dark" in ` + framed + `.body.dataset`)
+	p.press("f")
+	p.waitAcrossReloads(`!document.fullscreenElement && !document.querySelector(".next-page") && "dark" in document.body.dataset`)
 }
 
 func TestAPhoneVotesBeforeItsViewerHasLoaded(t *testing.T) {
