@@ -14,10 +14,11 @@ import (
 	"lockstep/web/verdict"
 )
 
-// printedFigure is a figure's page in the handout.
+// printedFigure is a figure's pages in the handout.
 type printedFigure struct {
 	Picture  template.HTML // at its last stop
-	Story    template.HTML // its time chart if it ends on that, or else its story; can be empty
+	Story    template.HTML // can be empty
+	Chart    template.HTML // a second page, if the figure ends on its time chart
 	Captions []template.HTML
 }
 
@@ -41,7 +42,7 @@ func (b *roomViewBuilder) printFigure(ctx context.Context, l *lesson.Lesson, s *
 	}
 	page := &printedFigure{Picture: template.HTML(final.Wide)}
 	if charted {
-		page.Picture, page.Story = template.HTML(pictures[len(pictures)-2].Wide), template.HTML(final.Narrow)
+		page.Picture, page.Chart = template.HTML(pictures[len(pictures)-2].Wide), template.HTML(final.Wide)
 	} else {
 		page.Story = printStory(&last, because.Pointers(played.Events), say)
 	}

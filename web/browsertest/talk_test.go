@@ -111,6 +111,9 @@ func TestTalkGoesOnWithoutAWrongSlide(t *testing.T) {
 	if !eval[bool](p, `document.querySelectorAll(".handout .qr").length === 1 && document.querySelector(".handout-page:first-child .qr") !== null`) {
 		t.Error("the room's code is not on the handout's first page alone")
 	}
+	if !p.exists(".handout [data-kind=chart] svg") || eval[bool](p, `[...document.querySelectorAll(".handout .printed-figure")].some((s) => s.scrollHeight > s.clientHeight + 1 || s.style.getPropertyValue("--fit") < 0.7)`) {
+		t.Error("the handout lacks the failover's chart, cuts a figure, or has tiny captions")
+	}
 }
 
 func TestRoomFollowsItsSlidesThroughAnEdit(t *testing.T) {

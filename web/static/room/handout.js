@@ -29,12 +29,13 @@ function printedRows({ steps }) {
  */
 function pagesOf(lessonPart, { dataset: { key = "", kind, heading } }) {
   const selector = `.slide[data-name="${CSS.escape(key)}"]`;
-  const original = stillsOf(lessonPart)?.content.querySelector(selector) ?? lessonPart.page.querySelector(selector);
-  if (!original) return [];
-  const slide = document.importNode(original, true);
-  slide.removeAttribute("hidden");
-  const title = create("h2", { textContent: heading || say("room.poll.question"), hidden: kind === "title" });
-  return [create("div", { className: "handout-page" }, title, slide)];
+  const stills = [...stillsOf(lessonPart)?.content.querySelectorAll(selector) ?? []];
+  return (stills.length > 0 ? stills : [...lessonPart.page.querySelectorAll(selector)].slice(0, 1)).map((original) => {
+    const slide = document.importNode(original, true);
+    slide.removeAttribute("hidden");
+    const title = create("h2", { textContent: heading || say("room.poll.question"), hidden: kind === "title" });
+    return create("div", { className: "handout-page" }, title, slide);
+  });
 }
 
 function clear() {
