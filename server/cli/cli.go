@@ -48,8 +48,8 @@ func usagef(format string, args ...any) error {
 type commands struct {
 	Version kong.VersionFlag `help:"Print the version."`
 
-	Teach       teachCommand       `cmd:"" set:"addr=:8080" set:"demos=true" help:"Give a talk from this computer, with votes on phones."`
-	Serve       serveCommand       `cmd:"" set:"addr=localhost:8080" set:"demos=false" help:"Start the web server."`
+	Teach       teachCommand       `kong:"cmd,set='addr=:8080',set='demos=true',help='Give a talk from this computer, with votes on phones.'"`
+	Serve       serveCommand       `kong:"cmd,set='addr=localhost:8080',set='demos=false',help='Start the web server.'"`
 	Backup      backupCommand      `cmd:"" help:"Back up the SQLite database, even while the server runs."`
 	CopyToRedis copyToRedisCommand `cmd:"" help:"Copy the rooms and progress in a data folder to Redis."`
 	Scenarios   scenariosCommand   `cmd:"" help:"List the available scenarios."`
