@@ -89,10 +89,10 @@ test: client
 
 test-short: test
 
-# Many slow tests wait for servers, which leaves processor time for the linters and the compiler.
+# Downloads and many slow tests wait, which leaves processor time for the linters and the compiler.
 test-all:
-	@MAKE='$(MAKE)' .ci/make-each test tools \
-		background='build-race lint apidiff' test-samples test-combined test-browser test-race
+	@MAKE='$(MAKE)' .ci/make-each test background=apidiff tools \
+		background='build-race lint' test-samples test-combined test-browser test-race
 
 $(SUITES:%=test-%): test-%: client
 	@.ci/tools $*
