@@ -38,7 +38,7 @@ type situation struct {
 	written    bool   // a client has changed the resource
 	expired    bool   // no key has any TTL left
 	persistent bool   // a key may outlast that wait
-	nodeFailed bool   // a node has crashed or paused since the lock was last acquired
+	nodeFailed bool   // the lab has killed or paused a node since the lock was last acquired
 	longWait   bool   // a key is far from expiring
 }
 
@@ -52,7 +52,7 @@ func (l *Lab) situation() situation {
 		expired: left == 0, longWait: left > minManualTTL, progress: l.progress,
 	}
 	last := l.state.Latest(func(e *trace.Event) bool {
-		return e.Kind == trace.Hold || e.Kind == trace.Fault && slices.Contains(redlockNodes, e.Who)
+		return e.Kind == trace.Hold || e.Kind == trace.Fault && e.By != trace.Operator && slices.Contains(redlockNodes, e.Who)
 	})
 	s.nodeFailed = last != nil && last.Kind == trace.Fault
 	for i := range l.state.Nodes {
