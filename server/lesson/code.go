@@ -11,13 +11,13 @@ import (
 
 // renderCode renders an ordinary code block. It is focusable so that the keyboard can scroll
 // it.
-func renderCode(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
+func (c *compiler) renderCode(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
 	if entering {
 		if _, err := w.WriteString(`<div class="code"><pre tabindex="0"><code>`); err != nil {
 			return ast.WalkStop, err
 		}
 		code := string(n.Lines().Value(source))
-		lines := strings.Split(highlight(codeLanguage(n, source), code), "\n")
+		lines := strings.Split(c.highlight(codeLanguage(n, source), code), "\n")
 		for i, text := range strings.Split(code, "\n") {
 			lines[i] = string(wrappable(Line{Code: text, HTML: template.HTML(lines[i])}))
 		}

@@ -38,6 +38,14 @@ func highlight(lang, code string) string {
 	return b.String()
 }
 
+// highlight only escapes the code if its colours can wait, because loading a lexer is slow.
+func (c *compiler) highlight(lang, code string) string {
+	if c.textOnly {
+		return template.HTMLEscapeString(code)
+	}
+	return highlight(lang, code)
+}
+
 // tokens splits code into tokens, or returns it whole if chroma cannot lex it.
 func tokens(lang, code string) []chroma.Token {
 	if lexer := lexers.Get(lang); lexer != nil {

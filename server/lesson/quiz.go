@@ -86,7 +86,7 @@ func (c *compiler) readQuiz(at location, text []byte) (*blockNode, error) {
 		"ask":   c.inlineBlank(&q.Ask, &q.Blank),
 		"reply": c.inline(&q.Reply),
 		"code": strictyaml.Set(func(code string) error {
-			q.Code = template.HTML(`<code class="code quiz-code">` + highlight("js", strings.TrimRight(code, "\n")) + "</code>")
+			q.Code = template.HTML(`<code class="code quiz-code">` + c.highlight("js", strings.TrimRight(code, "\n")) + "</code>")
 			return nil
 		}),
 		"review": strictyaml.Set(func(address string) error {

@@ -195,7 +195,7 @@ func (c *compiler) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(kindTableScroller, renderTableScroller)
 	r.Register(kindStepName, renderStepName)
 	r.Register(kindStepText, renderStepText)
-	r.Register(ast.KindFencedCodeBlock, renderCode)
-	r.Register(ast.KindCodeBlock, renderCode)
+	r.Register(ast.KindFencedCodeBlock, c.renderCode)
+	r.Register(ast.KindCodeBlock, c.renderCode)
 	r.Register(kindMarkup, renderMarkup)
 }
