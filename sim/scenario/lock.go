@@ -99,7 +99,7 @@ func (r *worldReader) checkShared(v strictyaml.Value) error {
 		return err
 	}
 	o := lock.Options{TTL: trace.MaxSpan} // a client may set any TTL
-	if err := t.read(v, &o); err != nil {
+	if err := r.form.read(&t, v, &o); err != nil {
 		return err
 	}
 	_, err = r.readNodes(t.nodes)
@@ -122,7 +122,7 @@ func (r *worldReader) readLock(v strictyaml.Value, job lock.Job) (lock.Options, 
 	}
 	o.Key = "lock:" + job.Resource
 	renews := o.Watchdog > 0
-	if err := t.read(v, &o, "kind"); err != nil {
+	if err := r.form.read(&t, v, &o, "kind"); err != nil {
 		return o, err
 	}
 	if claims != o.Kind {

@@ -44,11 +44,24 @@ func applyProfile(v strictyaml.Value) (merged strictyaml.Value, claims string, e
 	return p.Lock.Merge(v), p.Claims, nil
 }
 
-// read parses the options in v into o. The required keys must be present.
-func (t *optionsReader) read(v strictyaml.Value, o *lock.Options, required ...string) error {
-	if err := v.Fields(t.fields(o), required...); err != nil {
+// optionsForm holds the readers of the lock options, and the values that they write. A scenario's
+// clients share one, because it costs more to build than to fill in.
+type optionsForm struct {
+	fields  map[string]strictyaml.Reader
+	reader  optionsReader
+	options lock.Options
+}
+
+// read parses the options in v into t and o. The required keys must be present.
+func (f *optionsForm) read(t *optionsReader, v strictyaml.Value, o *lock.Options, required ...string) error {
+	if f.fields == nil {
+		f.fields = f.reader.fields(&f.options)
+	}
+	f.reader, f.options = *t, *o
+	if err := v.Fields(f.fields, required...); err != nil {
 		return err
 	}
+	*t, *o = f.reader, f.options
 	return t.readRelativeDurations(o)
 }
 

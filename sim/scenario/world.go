@@ -18,6 +18,7 @@ const consensusSize = 3
 // worldReader builds a world.Config and tracks the names declared so far.
 type worldReader struct {
 	config world.Config
+	form   optionsForm
 
 	shared    strictyaml.Value // the top-level lock options, shared by all clients
 	nodes     []string         // Redis nodes
