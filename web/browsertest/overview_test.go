@@ -91,10 +91,13 @@ func TestAFigureStaysInViewWhileThePageScrolls(t *testing.T) {
 		scrollBy({top: f.parentElement.getBoundingClientRect().top + 300, behavior: "instant"});
 		return f.getBoundingClientRect().top;
 	})(document.getElementById("lost-key"))`
-	b.wait(topAfter + " >= 0")
+	// The small window comes first: a figure that has been in full view, and then leaves it, ends for good.
 	b.resize(screen{width: 375, height: 450, touch: true}) // it does not fit
 	b.wait(topAfter + " < -290")
+	eval[bool](b, `scrollTo({top: 0, behavior: "instant"}), true`)
 	b.resize(phone)
+	b.wait(topAfter + " >= 0")
+	figure{b, "lost-key"}.waitMode("playing")
 	b.wait(topAfter + " >= 0")
 	b.dispatchClick("#lost-key .autoplay") // Pause gives up most of the box
 	b.wait(`(f => f.parentElement.getBoundingClientRect().bottom < f.getBoundingClientRect().bottom + 200)(document.getElementById("lost-key"))`)
