@@ -80,6 +80,8 @@ func TestPicturesShowTheCause(t *testing.T) {
 		{run: []string{"delayed-charge"}, want: ">request in transit<|delayed 90 s"},
 		{run: []string{"numbered-writer", "faults.1.when.phase", "count", "lock.stop_at_validity", "false", "lock.fence_on_read", "true", "clients.B.work.takes", "5s", "clients.B.work.write_at", "4s"},
 			want: "✕ stale write|B is rejected", omit: "✓"},
+		{run: []string{"numbered-writer", "faults", `[{at: 0s, command: {node: n1, args: [SET, "fence:lock:report", "31"]}}, {at: 5s, command: {node: n1, args: [DEL, "fence:lock:report"]}}]`},
+			want: "B is rejected", omit: "✓ B|guard-shield"},
 		{run: []string{"commit-after-release"}, want: ">commits after|the release<|>read: 1 left<|✕ oversold"},
 		{run: []string{"commit-after-release", "clients.A.work.takes", "200ms"}, want: ">read: 0 left<", omit: "commits|1 left"},
 		{run: []string{"hung-holder"}, want: `class="ttl-left|no progress`},

@@ -169,7 +169,8 @@ func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) b
 		}
 		t := good
 		admitsStale := !c.frame.Local && c.violation(trace.RuleStaleWrite) != nil // without a shared lock, no writer is the rightful one
-		if c.last().Verdict == trace.VerdictBroken || c.last().Kind != trace.End || admitsStale {
+		rejectsHolder := (e.Why == trace.WhyStaleNumber || e.Why == trace.WhyAnothers) && c.acquiredLast(e)
+		if c.last().Verdict == trace.VerdictBroken || c.last().Kind != trace.End || admitsStale || rejectsHolder {
 			t = fault
 		}
 		texts := []string{c.say(key, "who", e.Who)}
@@ -188,6 +189,18 @@ func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) b
 		n.outcome, n.below = true, !c.frame.Local // there, the result goes below
 	}
 	return !a.lost
+}
+
+// acquiredLast reports whether a write was sent under the latest hold.
+func (c *Chart) acquiredLast(write *trace.Event) bool {
+	var last *trace.Event
+	for _, h := range c.h.Holds {
+		if h.Start.Seq < write.Seq {
+			last = h.Start
+		}
+	}
+	send := c.h.Send(write.Msg)
+	return last != nil && last.Who == write.Who && (send == nil || last.Seq < send.Seq)
 }
 
 // harmOf returns the violation by which a write damaged its resource, or nil.
