@@ -14,6 +14,7 @@ type branchNames struct {
 	phrases phrase.Catalog
 	figure  *viewer.Figure
 	history *history
+	rules   *challengeRules
 
 	// The names before duplicates are numbered. They are cached, because deriving a name is
 	// slow for runs with many actions.
@@ -61,11 +62,14 @@ func (n *branchNames) updateCache() {
 }
 
 func (n *branchNames) baseName(all []tree.Branch, b *tree.Branch) string {
-	parent := n.history.defaultRun
+	parent, first := n.history.defaultRun, n.figure.Scene().Run
+	if p := n.rules.current(); p != nil && p.Run != "" { // the rounds play several challenges on one page
+		parent, first = p.run, p.Run
+	}
 	switch {
 	case b.Name != "":
 		return b.Name
-	case b.Link == n.figure.Scene().Run:
+	case b.Link == first:
 		return n.phrases.Say("stage.branch.first")
 	case b.Parent >= 0:
 		parent = all[b.Parent].Run

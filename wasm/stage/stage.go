@@ -95,7 +95,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 			link: link, figure: f,
 			playback: &s.playback, rules: &s.rules, onEvents: s.addEvents,
 		},
-		names: branchNames{phrases: phrases, figure: f, history: &s.history},
+		names: branchNames{phrases: phrases, figure: f, history: &s.history, rules: &s.rules},
 
 		events:   eventList{view: view, phrases: phrases, playback: &s.playback},
 		diagram:  diagram{view: view, playback: &s.playback},
