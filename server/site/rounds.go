@@ -113,7 +113,7 @@ func (b *stageBuilder) endingView(ctx context.Context, v *view, game *rounds.Gam
 	if game.Lesson.Lang != v.Lang {
 		x.Lang = game.Lesson.Lang
 	}
-	x.Text = rebaseLinks(game.Ending, x.Lessons, game.Lesson.Slug)
+	x.Text = x.Rebased(game.Ending)
 	if table := strips.NewTable(v.phrases, game); table != nil {
 		x.Table = template.HTML(table.Picture(strips.Layouts["short"], false, draw.Options{Lang: v.Lang, ID: "table"}).SVG())
 		return x, nil
@@ -155,6 +155,11 @@ func (b *stageBuilder) resultRuns(ctx context.Context, say phrase.Catalog, resul
 		runs = append(runs, timechart.Run{Title: titles[i], Events: because.Pointers(t.Events), Answer: answerTo(say, x, r, t.Events), Met: i > 0})
 	}
 	return runs, nil
+}
+
+// Rebased returns a text of the lesson with its links relative to the page.
+func (x *endingView) Rebased(text template.HTML) template.HTML {
+	return rebaseLinks(text, x.Lessons, x.Lesson.Slug)
 }
 
 // Address returns a link from the lesson's text, relative to the page.

@@ -58,6 +58,25 @@ func TestOnlyATopLevelSectionIsTheEnding(t *testing.T) {
 	}
 }
 
+func TestAnEndingWithoutTextOrPicturesRecallsTheRounds(t *testing.T) {
+	s := newRoundsSite(t, "---\ntitle: Game\n---\n\n## Two pods\n\n```challenge"+`
+id: stop
+kind: break
+scenario: S1.D
+params: {lock.ttl: 30s, clients.B.lock.key: other} # no story shows two locks
+ask: Stop A.
+goal: not finishes(A)
+allow: [crash]
+hints: [Look at A.]
+solution: {do: [{at: 50ms, crash: {client: A}}]}
+after: A mutex is [local](game).
+`+"```\n")
+	want := `<h3>Two pods</h3><p>A mutex is <a href="../../en/lesson/game">local</a>.</p>`
+	if body := get(s, "/en/rounds/game").Body.String(); !strings.Contains(body, want) {
+		t.Errorf("the ending lacks %s: %s", want, body)
+	}
+}
+
 func TestTheEndingDrawsAnAuthorsRepair(t *testing.T) {
 	s := newRoundsSite(t, "---\ntitle: Game\n---\n\n## Too slow\n\n```challenge"+`
 id: wait
