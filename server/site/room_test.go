@@ -245,6 +245,7 @@ func TestRoomsOfRuns(t *testing.T) {
 	s := newRoomSite(t, "")
 	of := &run.Run{Scenario: "habit-uncounted", Seed: 7}
 	page := readBody(t, s.do("GET", "/en/run/"+of.Link(), nil))
+	page, _, _ = strings.Cut(page, "</main>") // only there does the form have the page's margins
 	_, form, _ := strings.Cut(page, `<form class="open-room"`)
 	fields := make(url.Values)
 	for _, found := range regexp.MustCompile(`name="(\w+)" value="([^"]*)"`).FindAllStringSubmatch(form, -1) {
