@@ -37,6 +37,8 @@ func (f *figure) readSelection(result selection) {
 	link := f.controller.Scene().Run
 	if f.stageView != nil {
 		_, link = f.stageView.controller.Shown()
+	} else if f.controller.ShowsVariant() {
+		link = f.root.Get("dataset").Get("variant").String()
 	}
 	result.setRun(link)
 	switch {

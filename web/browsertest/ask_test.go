@@ -65,6 +65,13 @@ func TestAskExplainsALessonScene(t *testing.T) {
 	b.wait(`document.querySelector(".ask-panel").hidden && document.activeElement.matches(".ask-scene")`)
 	scene.click("continue")
 	b.wait(`!document.querySelector(".ask-caption")`)
+
+	// A control replaces the run, and with it the answer.
+	eval[bool](b, `document.querySelector("#too-short .scene-control input").focus() ?? true`)
+	b.press(kb.End)
+	b.wait(`document.querySelector("#too-short[data-variant]") && !document.querySelector(".ask-steps")`)
+	eval[bool](b, `addEventListener("lockstep:ask", (e) => { window.askedRun = e.detail.request.run; }), document.querySelector("#too-short .ask-scene").click(), true`)
+	b.wait(`window.askedRun === document.querySelector("#too-short").dataset.variant && Boolean(document.querySelector(".ask-steps"))`)
 }
 
 func TestAskInThePlayground(t *testing.T) {

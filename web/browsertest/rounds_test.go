@@ -253,6 +253,16 @@ func TestDraggingTheFault(t *testing.T) {
 	if after := eval[string](b, state); after != before {
 		t.Errorf("dragging changed the attempt, or made a request:\n%s\n%s", before, after)
 	}
+
+	b.tapOn("#ask-open")
+	b.tapOn("#ask-why") // about the result of the run that was played
+	hears("8.5 s, Sold twice")
+	b.waitForText("#ask-status", "expired")
+
+	// With its details, as an author's rounds open by default, a round still starts with its goal.
+	eval[bool](b, `document.querySelector("#ask-close").click(), document.querySelector("#stage .details").click(), true`)
+	b.wait(`Boolean(document.querySelector("#stage.detailed"))`)
+	b.wait(`document.querySelector(".goals").getBoundingClientRect().top < document.querySelector(".stage-main").getBoundingClientRect().top`)
 }
 
 func TestLanesShowTheStoryOfTheLastFault(t *testing.T) {
@@ -273,6 +283,11 @@ func TestLanesShowTheStoryOfTheLastFault(t *testing.T) {
 	b.waitForText(".host .scene-story", "s1 crashes")
 	g.clickOn("#stage [data-do=undo]")
 	b.wait(`document.querySelector(".host .scene-motion") && !document.querySelector("#stage[data-lanes]")`)
+
+	// On a phone, the button is a screen below the picture that it changes.
+	b.resize(screen{width: 375, height: 553, reducedMotion: true})
+	eval[bool](b, `scrollTo({top: 1e4, behavior: "instant"}), document.querySelector(".show-lanes").click(), true`)
+	b.waitInViewport(".host > svg")
 }
 
 // BenchmarkDraggedFrame compares a step of the handle with only swapping the same pictures.

@@ -243,6 +243,12 @@
       before.setAttribute("aria-pressed", String(pressed));
       sheet.show(pressed ? current.replace(/\d+\/$/, "start/") : current, true);
     });
+    // Ask explains the run that was played, so the picture returns to it.
+    document.addEventListener("lockstep:ask", () => {
+      if (!stage.dataset.sheet) return;
+      before?.setAttribute("aria-pressed", "false");
+      sheet.open(current);
+    });
   };
 
   /**

@@ -223,7 +223,7 @@ function showHint() {
 
 /** Replaces a chain whose run has left the picture, because its steps would point elsewhere. */
 function dropStaleChain() {
-  const shown = explained?.figure.getAttribute("data-shown");
+  const shown = ["data-shown", "data-variant", "data-run"].map((name) => explained?.figure.getAttribute(name)).find(Boolean);
   if (!shown || shown === explained?.run) return;
   explained = undefined;
   show({ title: text.stale });
@@ -254,9 +254,9 @@ function pictureInView() {
 async function ask(question, figure = question ? figureBeside(currentTask()) : pictureInView(), aboutVerdict = false) {
   const onStage = Boolean(figure?.matches(".stage"));
   const report = question || aboutVerdict || onStage ? readTask(currentTask()) : {}; // in a lesson, "Why?" is about a scene
-  // A run plays by itself, and a failed check stops its replay, so the learner has not chosen the event on screen.
+  // The learner has not chosen the event on screen if the run is playing, has stopped at its result, or replays a failed check.
   const stoppedByCheck = Boolean(onStage && report.check) && lastUsed !== figure;
-  aboutVerdict ||= stoppedByCheck || (Boolean(failureHeadline()) && figure?.getAttribute("data-mode") === "playing");
+  aboutVerdict ||= stoppedByCheck || Boolean(failureHeadline() && figure?.matches("[data-mode=playing], [data-story=rests]"));
   if (!question && input.value.trim() === lastQuestion) input.value = "";
   lastQuestion = question;
   panel.classList.remove("ask-tall");
@@ -368,7 +368,7 @@ if (figures.length > 0) lockstepViewer.on("deselected", clearSelection);
 for (const figure of figures) {
   figure.addEventListener("focusin", () => { lastUsed = figure; });
   figure.addEventListener("pointerdown", () => { lastUsed = figure; });
-  new MutationObserver(dropStaleChain).observe(figure, { attributeFilter: ["data-shown"] });
+  new MutationObserver(dropStaleChain).observe(figure, { attributeFilter: ["data-shown", "data-variant"] });
 
   // The header scrolls away in a lesson, so each scene has its own button. The overview has
   // none, and neither has a mutex, whose events are those of the Redis node that models it.

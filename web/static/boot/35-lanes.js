@@ -21,6 +21,7 @@ for (const figure of document.querySelectorAll("figure.player")) {
   button.addEventListener("click", () => {
     if (figure.dataset.lanes) show("");
     else show("decided" in figure.dataset ? "whole" : "played");
+    figure.querySelector(".hosts")?.scrollIntoView({ block: "nearest" }); // on a phone, the button is far below the picture
   });
   figure.querySelector(".scene-control input")?.addEventListener("input", () => show("whole"), true);
   new MutationObserver((changes) => {
