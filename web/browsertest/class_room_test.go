@@ -70,6 +70,14 @@ func TestExerciseInARoom(t *testing.T) {
 	c.presenter.waitRoomText("poll-answered", "1")
 	c.presenter.clickRoomButton("poll-close")
 	viewer.wait(saved("answer."+question) + ` !== null`)
+
+	// A second round replaces it, and keeps the first for a class that the viewer joins later.
+	first := eval[string](viewer.tab, saved("answer."+question))
+	c.presenter.clickRoomButton("poll-again")
+	c.presenter.waitRoomText("poll-answered", "0")
+	vote(presenter.tab, viewer.tab, 1)
+	c.presenter.clickRoomButton("poll-close")
+	viewer.wait(fmt.Sprintf(`%s !== %[2]q && %[3]s === %[2]q`, saved("answer."+question), first, saved("first."+question)))
 	c.presenter.clickRoomButton("poll-end")
 
 	assignTask(presenter.tab, classExercise)
@@ -104,7 +112,7 @@ func TestExerciseInARoom(t *testing.T) {
 	instructor.waitStatus("releasing-safely/right-release", "passed")
 	viewer.wait(saved("challenge.write-release") + ` === "yes"`)
 	viewer.navigate(c.frontend.address + "en/lesson/releasing-safely")
-	viewer.wait(`document.querySelector("#` + question + ` input").checked`)
+	viewer.wait(`document.querySelectorAll("#` + question + ` input")[1].checked`)
 }
 
 func TestClassRecordsAVoteChangedAfterAReload(t *testing.T) {

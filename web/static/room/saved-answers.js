@@ -29,7 +29,13 @@ function record({ round, saved, value }) {
     const answer = combine(saved, value);
     if (!answer) return;
     const values = { edition: saved.edition, draft: answer, answer, vote: `${round} ${answer}` };
-    local.commit(new Map(Object.entries(values).map(([kind, text]) => [`${prefix}.${kind}.${saved.question}`, text])));
+    /** @param {string} kind */
+    const key = (kind) => `${prefix}.${kind}.${saved.question}`;
+    const changes = new Map(Object.entries(values).map(([kind, text]) => [key(kind), text]));
+    // A class that the viewer joins later needs the answer that this vote replaces.
+    const earlier = local.get(key("edition")) === saved.edition && !local.get(key("vote"))?.startsWith(`${round} `) && local.get(key("answer"));
+    if (earlier && earlier !== answer && !local.get(key("first"))) changes.set(key("first"), earlier);
+    local.commit(changes);
     if ((saved.required ?? []).every((id) => local.get(`${prefix}.answer.${id}`))) local.commit(new Map([[`${prefix}.done`, "yes"]]));
     classes.report();
   } catch { // storage is blocked or full; the vote still counts in the room
