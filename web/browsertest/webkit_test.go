@@ -2,7 +2,12 @@
 
 package browsertest
 
-import "testing"
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+)
 
 // A learner reads the overview, taps a node in the shop, wins a round and drags its fault,
 // and votes in a room that Chromium presents.
@@ -45,7 +50,8 @@ func TestWebKitJourney(t *testing.T) {
 func TestSafari16PaintsARound(t *testing.T) {
 	t.Parallel()
 	w := startWPE(t)
-	rounds := serve(t).address + roundsPath[1:]
+	address := serve(t).address
+	rounds := address + roundsPath[1:]
 	w.open(rounds + "outlast-the-lock")
 	w.waitForText(".moment-name", "holds the lock")
 	w.waitForPaint(".moment-name")
@@ -53,4 +59,13 @@ func TestSafari16PaintsARound(t *testing.T) {
 	w.open(rounds + "keep-the-lock")
 	w.waitForText(shownSheet+" .finding-text.halo", "lock expires")
 	w.waitForPaint(shownSheet + " .finding-text.halo")
+
+	// A room's stage ends above its footer.
+	opened, err := http.PostForm(address+"en/room/open", url.Values{"lesson": {"break-the-shop"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	opened.Body.Close()
+	w.open(strings.TrimSuffix(opened.Request.URL.String(), "/drive"))
+	w.wait(followingJS + ` && document.querySelector(".room-stage").getBoundingClientRect().bottom <= document.querySelector(".room-foot").getBoundingClientRect().top + 1`)
 }
