@@ -114,8 +114,13 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 	phone.waitForText(".score-verdict", "You chose Crash B")
 	phone.waitForText("[data-part=attempt-headline]", "The class broke it")
 	phone.waitInViewport(shownSheet + " .handle")
+
+	// The vote on the repair shows the damage, wherever the phone has dragged the fault.
+	eval[bool](phone, `(input => (input.value = 0, input.dispatchEvent(new Event("input"))))(document.querySelector(".strips input"))`)
+	phone.wait(`document.querySelector("#stage").dataset.sheet === "moved"`)
 	h.next("Repair")
 	phone.waitForText(".ballot-status", "Tap a card")
+	phone.wait(`!document.querySelector("#stage").dataset.sheet && document.querySelector(".strips input").getAttribute("aria-valuetext") === "8.5 s, Sold twice"`)
 	phone.enterOn(currentMove(".repair-card"))
 	phone.waitMark(currentMove(".repair-card"), "mine")
 	h.play("Longer TTL", "missed")

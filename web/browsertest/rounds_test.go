@@ -119,6 +119,11 @@ func TestRounds(t *testing.T) {
 		b.tapOn("dialog[open] .sheet-head button")
 		b.wait(`!document.querySelector("dialog[open]")`)
 	}
+	b.tapIn("[data-cell]", 0.5)
+	b.wait(`document.querySelector("dialog[open]") !== null`)
+	eval[bool](b, `document.querySelector(".ending-table").style.display = "none", true`) // as when a room moves on
+	b.wait(`!document.querySelector("dialog[open]")`)
+	eval[bool](b, `document.querySelector(".ending-table").style.display = "", true`)
 	eval[bool](b, `document.querySelector("#send-rounds").scrollIntoView(), true`)
 	eval[bool](b, `delete Navigator.prototype.share, true`) // as over plain HTTP
 	b.tapOn("#send-rounds")

@@ -113,7 +113,7 @@
      */
     open(address, at) {
       this.opensAt = at;
-      this.url = "";
+      this.address = this.url = "";
       this.show(address);
     }
 
@@ -226,12 +226,16 @@
         delete stage.dataset.sheet;
       }
     });
+    let lastChallenge = stage.dataset.challenge;
     const update = () => {
       if (current !== address()) { // while the run plays, so that the sheet is ready for its result
         current = address();
         before?.setAttribute("aria-pressed", "false");
         sheet.show(current);
+      } else if (stage.dataset.sheet && stage.dataset.challenge !== lastChallenge) {
+        sheet.open(current); // a repair shares its break's sheet, and must start from the damage
       }
+      lastChallenge = stage.dataset.challenge;
       reveal();
       const table = stage.querySelector(".goals[data-table]")?.getAttribute("data-table");
       if (table && goals.at(-1)?.dataset.for === stage.dataset.challenge) load(`${table}short`); // the server computes it meanwhile
@@ -282,6 +286,7 @@
 
     let url = "";
     new ResizeObserver(async () => {
+      if (table.clientWidth === 0) dialog.close(); // a room has left the ending
       const wanted = table.dataset.table + (widthInEms(table) > 40 ? "wide" : "short");
       if (table.clientWidth === 0 || wanted === url) return;
       url = wanted;
