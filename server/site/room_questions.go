@@ -28,7 +28,7 @@ func (c *roomContent) lessonQuestions(l *lesson.Lesson) []room.Question {
 	for _, lang := range phrase.Languages {
 		translations[lang] = make(map[string]lessonPoll)
 		if translated, ok := c.course.Lesson(lang, l.Slug); ok {
-			for _, b := range translated.Blocks {
+			for _, b := range played(c.log, translated).Blocks {
 				for _, p := range blockPolls(c.phrases[lang], b) {
 					translations[lang][p.id] = p
 				}

@@ -92,3 +92,22 @@ func TestTranscripts(t *testing.T) {
 		}
 	}
 }
+
+func TestAPollsCodeIsHighlighted(t *testing.T) {
+	c := newCourseRooms(t).site.config
+	content := &roomContent{course: c.Course, library: c.Library, phrases: c.Phrases, log: c.Log}
+	topic, _ := content.topic("en", "", "", "check-up")
+	withCode := 0
+	for _, q := range topic.Questions {
+		for lang, ask := range q.Ask {
+			if _, code, ok := strings.Cut(ask, "quiz-code"); ok {
+				if withCode++; !strings.Contains(code, "<span") {
+					t.Errorf("%s is plain in %s", q.ID, lang)
+				}
+			}
+		}
+	}
+	if withCode == 0 {
+		t.Error("no poll has code")
+	}
+}
