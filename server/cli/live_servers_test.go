@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"context"
 	"crypto/ed25519"
 	"crypto/rand"
 	"crypto/x509"
@@ -16,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testing/freeport"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 )
@@ -90,18 +92,26 @@ func testLiveACL(t *testing.T) {
 
 func testLiveTLS(t *testing.T) {
 	ca, cert, key := writeCertificates(t)
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	realtest.Must(t, err)
-	addr := listener.Addr().String()
-	_, port, _ := net.SplitHostPort(addr)
-	listener.Close()
-	realtest.Server(t, real.Settings{Config: []string{"tls-port", port, "tls-ca-cert-file", ca, "tls-cert-file", cert, "tls-key-file", key}})
+	addr := startWithTLS(t, real.Server, "tls-ca-cert-file", ca, "tls-cert-file", cert, "tls-key-file", key)
 
 	expectLive(t, liveAcquired, "--redis=rediss://"+addr+"/2", "--tls-ca", ca, "--tls-cert", cert, "--tls-key", key)
 	expectLive(t, liveAcquired, "--redis", addr, "--tls-ca", ca, "--tls-cert", cert, "--tls-key", key, "--tls-server-name=redis.test")
 	expectLive(t, "unknown CA", "--redis=rediss://"+addr)
 	expectLive(t, "--tls-cert", "--redis", addr, "--tls-ca", ca)
 	expectLive(t, "for another name", "--redis", addr, "--tls-ca", ca, "--tls-server-name=other.test")
+}
+
+// startWithTLS starts a server or a sentinel, and returns the address of its TLS port.
+func startWithTLS(t *testing.T, start func(context.Context, real.Settings) (*real.Process, error), config ...string) string {
+	p, port, err := freeport.Start(func(port string) (*real.Process, error) {
+		return start(t.Context(), real.Settings{Config: append([]string{"tls-port", port}, config...)})
+	})
+	realtest.Must(t, err)
+	t.Cleanup(func() {
+		defer p.Kill()
+		realtest.Must(t, p.Err())
+	})
+	return "127.0.0.1:" + port
 }
 
 // writeCertificates creates a private CA and one certificate for both server and client.

@@ -3,10 +3,9 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"log/slog"
-	"net"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -27,18 +26,11 @@ func TestRedisOverTLS(t *testing.T) {
 
 func testRedisOverTLS(t *testing.T) {
 	ca, cert, key := writeCertificates(t)
-	tlsListener := func() (addr string, config []string) {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		mustSucceed(t, err)
-		defer l.Close()
-		return l.Addr().String(), []string{"tls-port", strconv.Itoa(l.Addr().(*net.TCPAddr).Port),
-			"tls-ca-cert-file", ca, "tls-cert-file", cert, "tls-key-file", key, "tls-replication", "yes"}
-	}
-	addr, config := tlsListener()
-	redistest.Start(t, config...)
-	sentinel, config := tlsListener()
-	realtest.Sentinel(t, real.Watch{Name: "main", Primary: addr, Quorum: 1, DownAfter: time.Minute},
-		real.Settings{Config: append(config, "user", "default off", "user", "watcher on >watcher-password &* +@all")})
+	config := []string{"tls-ca-cert-file", ca, "tls-cert-file", cert, "tls-key-file", key, "tls-replication", "yes"}
+	addr := startWithTLS(t, real.Server, append(config, redistest.Config(t)...)...)
+	sentinel := startWithTLS(t, func(ctx context.Context, s real.Settings) (*real.Process, error) {
+		return real.Sentinel(ctx, real.Watch{Name: "main", Primary: addr, Quorum: 1, DownAfter: time.Minute}, s)
+	}, append(config, "user", "default off", "user", "watcher on >watcher-password &* +@all")...)
 	t.Setenv("LOCKSTEP_REDIS_USERNAME", redistest.Username)
 	t.Setenv("LOCKSTEP_REDIS_PASSWORD", redistest.Password)
 	t.Setenv("LOCKSTEP_SENTINEL_USERNAME", "watcher")

@@ -5,7 +5,6 @@ package redisconn_test
 import (
 	"errors"
 	"fmt"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +12,7 @@ import (
 	miniredis "github.com/alicebob/miniredis/v2/server"
 	"github.com/redis/go-redis/v9"
 
+	"lockstep/internal/testing/freeport"
 	"lockstep/server/internal/redisconn"
 	"lockstep/server/internal/redisconn/redistest"
 	"lockstep/server/real"
@@ -86,9 +86,12 @@ func TestOpenRejectsUnusableServers(t *testing.T) {
 		sentinel := startSentinel(t, redistest.Start(t))
 		follow(t, replica, server)
 		protected := realtest.Server(t, real.Settings{Config: []string{"requirepass", "right-password"}})
-		busPort := redistest.Start(t) // the default, port + 10000, may be out of range
-		busPort.Kill()
-		cluster := redistest.Start(t, "cluster-enabled", "yes", "cluster-port", strconv.Itoa(busPort.Port()))
+		node, _, err := freeport.Start(func(bus string) (*real.Process, error) { // the default, port + 10000, may be out of range
+			return real.Server(t.Context(), real.Settings{Config: append(redistest.Config(t), "cluster-enabled", "yes", "cluster-port", bus)})
+		})
+		realtest.Must(t, err)
+		defer node.Kill()
+		cluster := redistest.Server{Process: node}
 		admin := server.Admin(t).Conn()
 		for _, command := range [][]any{
 			{"ACL", "SETUSER", "no-keys", "on", ">a-password", "+@all"},

@@ -3,10 +3,10 @@ package realtest
 import (
 	"fmt"
 	"net"
-	"strconv"
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/freeport"
 	"lockstep/server/real"
 	"lockstep/sim/trace"
 )
@@ -42,12 +42,10 @@ func shardedNodes(t testing.TB, n, spare int, config ...string) (nodes []*real.P
 	var conns []*Conn
 	for shard := range n + spare {
 		// The default bus port is the client port plus 10000, which may be out of range.
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
-		Must(t, err)
-		bus := strconv.Itoa(listener.Addr().(*net.TCPAddr).Port)
-		Must(t, listener.Close())
-
-		node := Server(t, real.Settings{Config: append([]string{"cluster-enabled", "yes", "cluster-port", bus}, config...)})
+		node, bus, err := freeport.Start(func(bus string) (*real.Process, error) {
+			return real.Server(t.Context(), real.Settings{Config: append([]string{"cluster-enabled", "yes", "cluster-port", bus}, config...)})
+		})
+		killOnCleanup(t, node, err)
 		host, port, err := net.SplitHostPort(node.Addr())
 		Must(t, err)
 		conn := Dial(t, node.Addr())

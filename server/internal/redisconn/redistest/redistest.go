@@ -33,12 +33,18 @@ type Server struct {
 // values; pass "appendonly", "yes" to keep data across [Server.Restart].
 func Start(t testing.TB, config ...string) *Server {
 	t.Helper()
+	config = append(Config(t), config...)
+	return &Server{realtest.Server(t, real.Settings{Config: config}), config}
+}
+
+// Config returns the directives that give a server its own folder and Lockstep's user.
+func Config(t testing.TB) []string {
+	t.Helper()
 	dir := t.TempDir()
 	acl := filepath.Join(dir, "users.acl")
 	users := "user default on nopass ~* &* +@all\nuser " + Username + " on >" + Password + " " + ACLRule + "\n"
 	realtest.Must(t, os.WriteFile(acl, []byte(users), 0o600))
-	config = append([]string{"dir", dir, "aclfile", acl}, config...)
-	return &Server{realtest.Server(t, real.Settings{Config: config}), config}
+	return []string{"dir", dir, "aclfile", acl}
 }
 
 // Restart kills the server if it is running, and starts it with the same port and files.
