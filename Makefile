@@ -5,6 +5,7 @@
 # make release     write archives and npm packages to bin/release (TARGETS="linux/amd64 ...", NPM_NAME)
 # make test        run the quick tests of every package
 # make test-all    also run the linters and every slow suite, installing the tools they need
+# make test-changed  like test-all, without the slow tests whose inputs are as in the latest release (BASE=COMMIT)
 # make bench       run every benchmark
 # make clean       remove build output
 #
@@ -26,6 +27,11 @@ EMBEDDED_NPM = web/editor server/internal/program/jsruntime/npm
 # The build tags of the slow suites. Each has a target, such as test-redis. See .ci/README.md.
 SUITES = long redis samples languages browser
 
+# The latest release is the last one that apidiff compares with.
+BASE ?= $(lastword $(shell sed -n 's/^releases="\(.*\)"/\1/p' .ci/apidiff))
+SINCE =
+SUITE = GO='$(GO)' .ci/suite -since '$(SINCE)'
+
 # Some shells pass PREFIX=~/.local without expanding the tilde.
 INSTALL_DIR   = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))/bin
 LINK_FLAGS    = -s -w -X lockstep/server/cli.buildCommit=$(COMMIT)
@@ -44,10 +50,10 @@ export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath -gcflags=all=-dwarf=false
 export CGO_ENABLED = 0
 
 # The compiler, the analyzers and the simulator allocate heavily. This trades their memory for time.
-build test test-all $(SUITES:%=test-%) test-combined test-race lint apidiff: export GOGC ?= 400
+build test test-all $(SUITES:%=test-%) test-combined test-race lint lint-go apidiff: export GOGC ?= 400
 ANALYZE = GOMEMLIMIT=4GiB
 
-.PHONY: run dev build client embedded-npm optional-npm install release test test-short test-all $(SUITES:%=test-%) test-combined build-race test-race lint lint-js lint-java lint-python apidiff tools bench clean
+.PHONY: run dev build client embedded-npm optional-npm install release test test-short test-all test-changed $(SUITES:%=test-%) test-combined build-race test-race lint lint-go lint-js lint-java lint-python apidiff tools bench clean
 .NOTPARALLEL:
 
 run dev: FAST ?= 1
@@ -91,17 +97,21 @@ test-short: test
 
 # Downloads and many slow tests wait, which leaves processor time for the linters and the compiler.
 test-all:
-	@MAKE='$(MAKE)' .ci/make-each test background=apidiff tools \
-		background='build-race lint' test-samples test-combined test-browser test-race
+	@MAKE='$(MAKE)' .ci/make-each client tools+lint-go lint-js+lint-java lint-python test \
+		background='apidiff build-race' test-samples test-combined test-browser test-race
+
+# The rules are in internal/testing/slowtests/rules.go.
+test-changed:
+	@$(MAKE) --no-print-directory test-all SINCE='$(BASE)'
 
 $(SUITES:%=test-%): test-%: client
 	@.ci/tools $*
-	GO='$(GO)' .ci/suite $* $(TESTFLAGS)
+	$(SUITE) $* $(TESTFLAGS)
 
 # Three suites share each test binary and its fixtures. The slow tests of RACE_PACKAGES are left to test-race.
 test-combined: client
 	@.ci/tools long redis languages
-	GO='$(GO)' EXCEPT='-tags $(RACE_TAGS) $(RACE_PACKAGES)' .ci/suite long,redis,languages $(TESTFLAGS)
+	$(SUITE) -except '$(RACE_TAGS) $(RACE_PACKAGES)' long,redis,languages $(TESTFLAGS)
 
 build-race:
 	CGO_ENABLED=1 $(GO) build -race ./server/cli
@@ -115,7 +125,9 @@ test-race: client
 	$(RACE_TEST) -run '$(RACE_PROGRAM_TESTS)' $(RACE_PROGRAM_PACKAGES)
 	$(RACE_TEST) -run SmallFailover ./server/internal/classroom/clustertest # alone, because its servers start slowly
 
-lint: lint-js lint-java lint-python
+lint: lint-js lint-java lint-python lint-go
+
+lint-go:
 	@unformatted=$$("$$($(GO) env GOROOT)/bin/gofmt" -l docs internal lessons server sim wasm web | grep -v /node_modules/); \
 	if [ -n "$$unformatted" ]; then echo "Run gofmt -w on:" $$unformatted >&2; exit 1; fi
 	$(ANALYZE) $(GO) vet -tags '$(SUITES)' ./...

@@ -1,0 +1,76 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// A job is one go test command. Each package has its own, because test names repeat across packages.
+type job struct {
+	folder   string
+	computes bool // otherwise it mostly waits for other processes
+	patterns []string
+}
+
+// planJobs puts the largest jobs first, so that none of them runs alone at the end.
+func planJobs(files []testFile) (jobs []job) {
+	for _, f := range files {
+		folder, computes := path.Dir(f.path), f.tag == "long"
+		i := slices.IndexFunc(jobs, func(j job) bool { return j.folder == folder && j.computes == computes })
+		if i >= 0 {
+			jobs[i].patterns = append(jobs[i].patterns, f.patterns...)
+		} else if len(f.patterns) > 0 {
+			jobs = append(jobs, job{folder, computes, slices.Clone(f.patterns)})
+		}
+	}
+	slices.SortStableFunc(jobs, func(a, b job) int { return len(b.patterns) - len(a.patterns) })
+	return jobs
+}
+
+// command caches no result, because Go does not see the scripts and programs that these tests start.
+func (j job) command(flags []string) []string {
+	command := slices.Concat([]string{goCommand, "test", "./" + j.folder, "-vet=off", "-count=1", "-timeout=45m", "-run=" + strings.Join(j.patterns, "|")}, flags)
+	if j.computes { // the other jobs have real servers' timeouts to meet
+		return append([]string{"nice", "-n", "5"}, command...)
+	}
+	return command
+}
+
+// runJobs runs one job that computes and one that waits for each processor, even after a failure.
+func runJobs(jobs []job, flags []string) error {
+	errs := make([]error, len(jobs))
+	queues := map[bool]chan int{true: make(chan int, len(jobs)), false: make(chan int, len(jobs))}
+	for i, j := range jobs {
+		queues[j.computes] <- i
+	}
+	var workers sync.WaitGroup
+	for _, queue := range queues {
+		close(queue)
+		for range runtime.GOMAXPROCS(0) {
+			workers.Go(func() {
+				for i := range queue {
+					errs[i] = jobs[i].run(flags)
+				}
+			})
+		}
+	}
+	workers.Wait()
+	return errors.Join(errs...)
+}
+
+func (j job) run(flags []string) error {
+	command := j.command(flags)
+	cmd := exec.Command(command[0], command[1:]...)
+	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+	if err := cmd.Run(); err != nil {
+		return fmt.Errorf("the slow tests of %s failed: %w", j.folder, err)
+	}
+	return nil
+}

@@ -1,0 +1,82 @@
+package main
+
+import (
+	"path"
+	"slices"
+	"strings"
+)
+
+// A rule ties slow tests to their inputs. Both are lists of globs, which match a file or one of its
+// folders. The tests are inputs too.
+type rule struct {
+	name   string
+	tag    string // empty for any suite
+	tests  string
+	inputs string // empty if the tests always run
+}
+
+// rules decides which slow tests run after a change. A test file follows the first rule that
+// matches it, and always runs if none does.
+var rules = []rule{
+	{name: "the releases' data", tests: "server/cli/released_*"},
+	{name: "the samples' documented limits", tests: "lessons/code/fault_expected_test.go"},
+	{name: "the samples", tag: "samples", tests: "lessons/code", inputs: "lessons/code " + sharedBySamples},
+	{
+		name: "other languages", tag: "languages", tests: "*",
+		inputs: checker + ` server/internal/sandbox server/respio server/cli/sandbox* server/cli/new*
+			sim/profile sim/lock lessons/code/libraries lessons/code/package-lock.json lessons/pages/libraries.*`,
+	},
+	{
+		name: "the exercises", tests: "server/internal/course/grading",
+		inputs: checker + " server/internal/course/grading sim/goal lessons/code lessons/scenarios lessons/*.en.md",
+	},
+	{
+		name: "the search for failures", tests: "server/internal/checking/explore server/cli/explore_* server/cli/lockout_*",
+		inputs: checker + " server/internal/checking/explore server/cli/explore* sim web/verdict lessons/scenarios lessons/phrases/explore.*",
+	},
+	{
+		name: "the checker",
+		tests: `server/internal/checking server/internal/program server/cli/check_* server/cli/driver_* server/cli/inference_*
+			server/cli/libraries_* server/cli/production_locks_* server/cli/read_write_shapes_* server/cli/redis_clients_*`,
+		inputs: checker + " lessons/code",
+	},
+}
+
+const (
+	sharedByAll = "go.mod go.sum .ci/tools .ci/libraries"
+
+	sharedBySamples = `internal/samplefile lessons/code/shared lessons/code/internal lessons/code/package*.json
+		lessons/code/fault* lessons/code/files_test.go lessons/code/java_test.go lessons/code/postgres_test.go
+		lessons/code/pod* lessons/code/testdata/callers/*.*`
+
+	checker = `server/internal/checking/*check server/internal/checking/lockfinder server/internal/checking/faultsweep
+		server/internal/checking/journeytest server/internal/program sim/internal/observer sim/redis sim/check
+		internal/analysis server/cli/check* server/cli/driver* server/cli/program* server/cli/testdata/cases
+		server/cli/testdata/drivers server/cli/testdata/first-tries server/cli/testdata/guesses.txtar
+		server/cli/testdata/libraries lessons/phrases/check* lessons/phrases/driver*`
+)
+
+// matches reports whether one of the globs matches the file or one of its folders.
+func matches(globs, file string) bool {
+	for glob := range strings.FieldsSeq(globs) {
+		for name := file; name != "."; name = path.Dir(name) {
+			if ok, _ := path.Match(glob, name); ok {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func anyMatches(globs string, files []string) bool {
+	return slices.ContainsFunc(files, func(file string) bool { return matches(globs, file) })
+}
+
+func ruleOf(f testFile) rule {
+	for _, r := range rules {
+		if (r.tag == "" || r.tag == f.tag) && matches(r.tests, f.path) {
+			return r
+		}
+	}
+	return rule{}
+}

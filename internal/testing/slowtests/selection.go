@@ -1,0 +1,71 @@
+package main
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// changedSince lists the files that differ from a commit, including deleted and untracked ones.
+func changedSince(base string) ([]string, error) {
+	tracked, err := output("git", "diff", "-z", "--name-only", "--no-renames", "--relative", base+"^{commit}", "--")
+	if err != nil {
+		return nil, err
+	}
+	untracked, err := output("git", "ls-files", "-z", "--others", "--exclude-standard")
+	return strings.FieldsFunc(tracked+untracked, func(r rune) bool { return r == 0 }), err
+}
+
+// selectTests returns the tests that the changed files can affect, and describes the others.
+func selectTests(files []testFile, changed []string) (selected []testFile, leftOut []string) {
+	if anyMatches(sharedByAll, changed) {
+		return files, nil
+	}
+	affected := make(map[rule]bool)
+	for _, f := range files {
+		if r := ruleOf(f); r.inputs == "" || slices.Contains(changed, f.path) || anyMatches(r.inputs, changed) {
+			affected[r] = true
+		}
+	}
+	skipped := make(map[rule]int)
+	for _, f := range files {
+		if r := ruleOf(f); !affected[r] {
+			skipped[r] += len(f.patterns)
+			continue
+		}
+		if i := slices.Index(f.patterns, faultsTest); i >= 0 && f.tag == "samples" && !anyMatches(sharedBySamples, changed) {
+			f.patterns = slices.Concat(f.patterns[:i], faultPatterns(changed), f.patterns[i+1:])
+			leftOut = append(leftOut, "TestFaults on the other lessons' samples")
+		}
+		selected = append(selected, f)
+	}
+	for _, r := range rules {
+		if skipped[r] > 0 {
+			leftOut = append(leftOut, fmt.Sprintf("%d slow tests of %s", skipped[r], r.name))
+		}
+	}
+	return selected, leftOut
+}
+
+// faultsTest has a subtest LANGUAGE/FOLDER/FILE for each sample, and LANGUAGE/control/NAME.
+const faultsTest = "^TestFaults$"
+
+var sampleFolder = regexp.MustCompile(`^lessons/code/(?:testdata/callers/)?([\w-]+)/`)
+
+// faultPatterns selects the subtests of faultsTest for the lessons whose samples have changed.
+func faultPatterns(changed []string) (patterns []string) {
+	for _, file := range changed {
+		folder := sampleFolder.FindStringSubmatch(file)
+		switch {
+		case folder == nil:
+		case path.Ext(file) == ".java": // Java samples use each other's classes
+			patterns = append(patterns, faultsTest+"/^java$")
+		default:
+			patterns = append(patterns, faultsTest+"//^("+folder[1]+"|control)$")
+		}
+	}
+	slices.Sort(patterns)
+	return slices.Compact(patterns)
+}

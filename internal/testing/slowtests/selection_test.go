@@ -1,0 +1,116 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/testing/testenv"
+)
+
+func TestAChangeSelectsItsTests(t *testing.T) {
+	t.Chdir(testenv.ModuleRoot())
+	files, err := findTests(strings.Join(testenv.Suites(t), ","), "./...")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const (
+		checks    = "server/cli ^TestDriverStyles$"
+		languages = "server/cli ^TestInstalledLibraries$"
+		exercises = "server/internal/course/grading ^TestCourseOthers$"
+		samples   = "lessons/code ^TestJavaSamples$"
+		faults    = "lessons/code ^TestFaults$"
+		runOnce   = faults + "//^(run-once|control)$"
+		java      = faults + "/^java$"
+	)
+	always := []string{
+		"server/cli ^TestReleasedData$", "server/cli ^TestReleased51bacd7Processes$", "server/cli ^TestServersOnRedis$",
+		"server/demo ^TestFailover$", "web/browsertest ^TestFirefoxSmoke$", "lessons/code ^TestExpectedFailuresAreDocumented$",
+	}
+	for changed, want := range map[string][]string{
+		"server/site/rounds.go":                                    nil,
+		"lessons/fencing.en.md":                                    {exercises},
+		"lessons/code/run-once/once.mjs":                           {samples, runOnce, exercises, checks},
+		"lessons/code/testdata/callers/run-once/once.shutdown.mjs": {samples, runOnce, exercises, checks},
+		"lessons/code/the-first-lock/FirstLock.java":               {samples, java, exercises, checks},
+		"lessons/code/shared/release.mjs":                          {samples, faults, exercises, checks},
+		"server/internal/checking/lockcheck/probe.go":              {checks, languages, exercises},
+		"server/internal/sandbox/server.go":                        {languages},
+		"server/cli/inference_test.go":                             {checks},
+		"go.sum":                                                   {checks, languages, exercises, samples, faults},
+	} {
+		selected, leftOut := selectTests(files, []string{changed})
+		runs := make(map[string]bool)
+		for _, j := range planJobs(selected) {
+			for _, pattern := range j.patterns {
+				runs[j.folder+" "+pattern] = true
+			}
+		}
+		for _, test := range append([]string{checks, languages, exercises, samples, faults, runOnce, java}, always...) {
+			if want := slices.Contains(want, test) || slices.Contains(always, test); runs[test] != want {
+				t.Errorf("after a change to %s, %s runs: %v, want %v", changed, test, runs[test], want)
+			}
+		}
+		if (leftOut == nil) != (changed == "go.sum") {
+			t.Errorf("after a change to %s, it reports leaving out %q", changed, leftOut)
+		}
+	}
+}
+
+// A renamed input would silently stop selecting its tests.
+func TestEveryGlobMatchesAFile(t *testing.T) {
+	t.Chdir(testenv.ModuleRoot())
+	for _, r := range rules {
+		for glob := range strings.FieldsSeq(r.tests + " " + r.inputs + " " + sharedByAll) {
+			if found, _ := filepath.Glob(glob); found == nil {
+				t.Errorf("the rule for %s lists %s, which matches no file", r.name, glob)
+			}
+		}
+	}
+}
+
+func TestChangesComeFromGit(t *testing.T) {
+	t.Chdir(t.TempDir())
+	files := []testFile{{path: "lessons/code/lock_test.go", tag: "samples", patterns: []string{"^TestLock$"}}}
+	if got := affectedSince("HEAD", files); len(got) != 1 {
+		t.Errorf("without history, it selects %v", got)
+	}
+	git := func(args string) {
+		if _, err := output("git", strings.Fields("-c user.name=test -c user.email=test@example.com -c commit.gpgsign=false "+args)...); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write := func(name, text string) {
+		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, name := range []string{"edited", "old", "same"} {
+		write(name, name)
+	}
+	git("init")
+	git("add .")
+	git("commit -m first")
+	if got := affectedSince("HEAD", files); got != nil {
+		t.Errorf("without a change, it selects %v", got)
+	}
+	git("mv old renamed")
+	git("commit -m second")
+	write("edited", "")
+	write("新 file", "")
+	want := []string{"edited", "old", "renamed", "新 file"}
+	if got, err := changedSince("HEAD~"); err != nil || !slices.Equal(got, want) {
+		t.Errorf("changed files = %q, %v; want %q", got, err, want)
+	}
+}
+
+func TestEveryFailedJobIsReported(t *testing.T) {
+	defer func(command string) { goCommand = command }(goCommand)
+	goCommand = "false"
+	err := runJobs([]job{{folder: "waits"}, {folder: "computes", computes: true}}, nil)
+	if err == nil || !strings.Contains(err.Error(), "waits") || !strings.Contains(err.Error(), "computes") {
+		t.Errorf("got %v, want both failures", err)
+	}
+}
