@@ -3,6 +3,7 @@ package lesson
 import (
 	"cmp"
 	"html/template"
+	"io/fs"
 	"regexp"
 	"slices"
 	"strconv"
@@ -11,6 +12,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	extast "github.com/yuin/goldmark/extension/ast"
 
+	"lockstep/lessons"
 	"lockstep/server/internal/course/deck"
 )
 
@@ -41,6 +43,7 @@ const (
 // slideSection collects the slides under one heading.
 type slideSection struct {
 	heading string
+	anchors deck.Section
 	folded  bool
 	counted bool      // it needs no further ID of the main series
 	id      string    // an ID that is reserved for its next slide
@@ -70,6 +73,11 @@ func (b *deckBuilder) build(doc *ast.Document) {
 	b.slides = []deck.Slide{{ID: deck.TitleID, Kind: deck.Title, Heading: b.lesson.Title, Pages: []template.HTML{lede}}}
 	b.counts = make(map[string]int)
 	b.addBlocks(doc, slideSection{heading: b.lesson.Title, counted: true})
+	deck.SetPlaces(b.slides)
+	// An author's edited copy stays positional, because that author's talks count its slides.
+	if isCopyOf(cmp.Or[fs.FS](b.options.BuiltIn, lessons.FS), b.lesson) {
+		deck.KeepReleasedNames(b.lesson.Slug, b.slides)
+	}
 }
 
 // addBlocks adds the slides of the document or of a fold, starting in section s.
@@ -78,13 +86,13 @@ func (b *deckBuilder) addBlocks(parent ast.Node, s slideSection) {
 		switch n := n.(type) {
 		case *ast.Heading:
 			b.flush(&s)
-			s = slideSection{heading: strings.TrimSpace(b.textOf(n)), folded: s.folded}
+			s = slideSection{heading: strings.TrimSpace(b.textOf(n)), anchors: s.anchors.Enter(n.Level, idOf(n)), folded: s.folded}
 			if next := n.NextSibling(); next == nil || next.Kind() == ast.KindHeading || next.Kind() == extast.KindFootnoteList {
 				b.omitted.Headings = append(b.omitted.Headings, b.at(n).line)
 			}
 		case *fold:
 			b.flush(&s)
-			b.addBlocks(n, slideSection{heading: cmp.Or(n.title, s.heading), folded: true})
+			b.addBlocks(n, slideSection{heading: cmp.Or(n.title, s.heading), anchors: s.anchors, folded: true})
 		case *figure:
 			b.addMain(&s, deck.Slide{Kind: deck.Figure, ID: n.scene.ID})
 		case *blockNode:
@@ -107,7 +115,7 @@ func (b *deckBuilder) addPart(s *slideSection, n *blockNode) {
 	case *Quiz:
 		b.flush(s)
 		last := &b.slides[len(b.slides)-1]
-		last.Quizzes = append(last.Quizzes, part.ID)
+		last.Quizzes, last.QuizSections = append(last.Quizzes, part.ID), append(last.QuizSections, s.anchors)
 		if part.Kind == QuizNumber && len(part.Near) == 0 {
 			b.omit(n)
 		}
@@ -231,7 +239,7 @@ func (b *deckBuilder) add(s *slideSection, slide deck.Slide, before []passage) {
 	if slide.Whole != "" {
 		slide.Pages = deck.TextPages(slide.Whole)
 	}
-	slide.Heading, slide.Folded = s.heading, s.folded
+	slide.Heading, slide.Section, slide.Folded = s.heading, s.anchors, s.folded
 	s.latest, s.id = len(b.slides), ""
 	b.slides = append(b.slides, slide)
 }

@@ -74,10 +74,12 @@ func (d *deferredLesson) play() error {
 
 // mayDefer reports whether a lesson is a built-in file, which lint has already checked.
 func (ld *loader) mayDefer(l *Lesson) bool {
-	if ld.options.Defer == nil || !ld.isBuiltIn(l.File) {
-		return false
-	}
-	text, err := fs.ReadFile(ld.options.BuiltIn, l.File)
+	return ld.options.Defer != nil && ld.isBuiltIn(l.File) && isCopyOf(ld.options.BuiltIn, l)
+}
+
+// isCopyOf reports whether a lesson was read from an unchanged file of builtIn.
+func isCopyOf(builtIn fs.FS, l *Lesson) bool {
+	text, err := fs.ReadFile(builtIn, l.File)
 	return err == nil && digestOf(text) == l.Digest
 }
 

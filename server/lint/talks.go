@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"cmp"
 	"io/fs"
 	"slices"
 
@@ -21,13 +22,18 @@ func (c *checker) checkTalks() {
 		if t.BuiltIn && c.trustBuiltIn || slices.ContainsFunc(t.Parts, func(p talks.Part) bool { return c.failedToLoad(p.Lesson, phrase.Languages[0]) }) {
 			continue
 		}
-		switch err := t.Check(c.course); {
-		case err == nil:
+		switch err, warnings := t.Check(c.course), t.Warnings(c.course); {
+		case err == nil && warnings == nil:
 			c.checkTalkSize(t)
 		case t.BuiltIn:
-			c.warn(Problem{Text: "the built-in talk " + t.ID + " does not fit your lessons; replace it in " + talks.File + ": " + problemsOf(err)[0].Text})
-		default:
+			c.warn(Problem{Text: "the built-in talk " + t.ID + " does not fit your lessons; replace it in " + talks.File + ": " + problemsOf(cmp.Or(err, warnings))[0].Text})
+		case err != nil:
 			c.addAll(err)
+		default:
+			c.checkTalkSize(t)
+			for _, p := range problemsOf(warnings) {
+				c.warn(p)
+			}
 		}
 	}
 }

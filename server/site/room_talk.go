@@ -77,7 +77,11 @@ func (c *roomContent) outlineOf(lang string, l *lesson.Lesson, topic room.Topic,
 
 // addTalkNotes puts the talks' notes on a lesson's slides before the lesson's own.
 func (c *roomContent) addTalkNotes(v *roomRequest, rows []roomSlide) {
-	notes := talks.Notes(c.talks, v.lesson(), v.lang)
+	l, ok := c.course.Lesson(v.roomLang, v.lesson())
+	if !ok {
+		return
+	}
+	notes := talks.Notes(c.talks, l, v.lang)
 	for i, row := range rows {
 		if text := notes[row.ID]; text != "" {
 			rows[i].Notes = template.HTML("<p>"+template.HTMLEscapeString(text)+"</p>") + row.Notes

@@ -38,7 +38,7 @@ func playTalk(t *testing.T, s roomSite, lang, id string) (visited []string, line
 		outline, at := state.Outlines[slug], "/"+lang+"/room/"+code
 		rows, steps := outlineIn(t, readBody(t, s.do("GET", at+"/outline?lesson="+slug, nil, opened.Cookies()...)))
 		l, _ := s.site.config.Course.Lesson(lang, slug)
-		notes := talks.Notes(s.site.config.Talks, slug, lang)
+		notes := talks.Notes(s.site.config.Talks, l, lang)
 		isChosen := func(key string) bool {
 			if chosen, ok := outline[strings.TrimSuffix(key+"@"+rows[key]["data-mark"], "@")]; ok {
 				return chosen

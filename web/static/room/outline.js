@@ -1,5 +1,6 @@
 // The outline of a room's lesson, and the presenter's choice from it. See server/site/room_outline.go.
 import { all, find } from "./dom.js";
+import { findRow, firstPageOf } from "./row-names.js";
 import { act, changed, state } from "./state.js";
 
 /** @typedef {Record<string, boolean>} Choice */
@@ -29,16 +30,15 @@ export const idOf = ({ parentElement, dataset }) => `${parentElement?.dataset.sl
 export const nameOf = ({ dataset: { key = "", mark } }) => (mark ? `${key}@${mark}` : key);
 
 /**
- * Finds the row with a stored name, wherever an edit has moved it. A name from an earlier release has no
- * mark, and one from a room in another language has none that applies, so these go by position.
- * @param {HTMLElement[]} among
+ * Finds the row with a stored name.
+ * @param {HTMLElement[]} among rows of one lesson
  * @param {string} name
  */
 export function rowNamed(among, name) {
-  const [, key = name, language, digest] = /^(.*)@([a-z]+)([\da-f]{8})$/.exec(name) ?? [];
-  const comparable = language && among.some(({ dataset }) => dataset.mark?.startsWith(language));
-  const candidates = comparable ? among.filter(({ dataset }) => dataset.mark === language + digest) : among;
-  return candidates.find(({ dataset }) => dataset.key === key) ?? (comparable ? candidates.at(0) : undefined);
+  const slug = among.at(0)?.parentElement?.dataset.slug;
+  const stored = Object.keys(choice(slug) ?? {});
+  if (slug === lesson && state.room.screen?.slide) stored.push(state.room.screen.slide);
+  return findRow(among, name, stored);
 }
 
 /** @type {Map<string, Choice>} The choices that the server has yet to confirm. */
@@ -89,7 +89,7 @@ export function currentSlide() {
   const screen = state.exploring ? undefined : state.room.screen ?? servedScreen;
   const inScene = slides.filter(({ dataset }) => dataset.index === document.body.dataset.scene);
   const name = screen?.summary ? "~summary" : screen?.slide;
-  const text = name ? rowNamed(slides, name) ?? titleSlide : undefined;
+  const text = name ? rowNamed(slides, name) ?? rowNamed(slides, firstPageOf(name)) ?? titleSlide : undefined;
   return text ?? inScene.find(({ dataset }) => !dataset.name) ?? inScene.at(0);
 }
 

@@ -33,7 +33,8 @@ const (
 //
 // Rooms store its ID, so the numbering must not change. A figure has its scene's ID. FIGURE+N is
 // the Nth code block, list or table after that figure, where a section with none of these counts
-// as one. FIGURE~N is the Nth of the other slides.
+// as one. FIGURE~N is the Nth of the other slides. Built-in lessons are not numbered afresh; see
+// [KeepReleasedNames].
 type Slide struct {
 	ID      string
 	Kind    Kind
@@ -45,6 +46,12 @@ type Slide struct {
 	Notes   template.HTML   // the prose around it, for the presenter
 	Quizzes []string        // the IDs of the quizzes between it and the next slide
 	Folded  bool            // it is in a "Going deeper" section
+
+	// Place is a name that edits in other sections do not change: ANCHOR~KIND, with a number from the
+	// second slide of that kind under the heading. For a title, a figure or a summary, it is the ID.
+	Place        string
+	Section      Section
+	QuizSections []Section // of each of the Quizzes
 }
 
 // Omissions lists the lines at which a lesson has something that no slide shows.
@@ -60,7 +67,10 @@ func Translate(slides, translation []Slide) []Slide {
 	slides = slices.Clone(slides)
 	for i := range slides {
 		s := &slides[i]
-		j := slices.IndexFunc(translation, func(t Slide) bool { return t.ID == s.ID && t.Kind == s.Kind })
+		j := slices.IndexFunc(translation, func(t Slide) bool { return t.Place == s.Place })
+		if j < 0 { // an anchor that comes from a heading's text differs by language
+			j = slices.IndexFunc(translation, func(t Slide) bool { return t.ID == s.ID && t.Kind == s.Kind })
+		}
 		if j < 0 {
 			continue
 		}

@@ -6,10 +6,12 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
+	"io"
 	"io/fs"
 	"slices"
 	"strconv"
 
+	"lockstep/server/lesson"
 	"lockstep/sim/strictyaml"
 	"lockstep/web/phrase"
 )
@@ -87,10 +89,19 @@ func Load(builtIn, tree fs.FS) (list []*Talk, err error) {
 	return list, err
 }
 
-func sameFile(a, b fs.FS) bool {
-	first, err := fs.ReadFile(a, File)
-	second, otherErr := fs.ReadFile(b, File)
-	return err == nil && otherErr == nil && bytes.Equal(first, second)
+// sameFile reports whether tree has the built-in file. It reads no more than that file's length.
+func sameFile(builtIn, tree fs.FS) bool {
+	want, err := fs.ReadFile(builtIn, File)
+	if err != nil {
+		return false
+	}
+	f, err := tree.Open(File)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	got, err := io.ReadAll(io.LimitReader(f, int64(len(want))+1))
+	return err == nil && bytes.Equal(got, want)
 }
 
 // Find returns the talk with an ID, or nil.
@@ -105,15 +116,15 @@ func index(list []*Talk, id string) int {
 	return slices.IndexFunc(list, func(t *Talk) bool { return t.ID == id })
 }
 
-// Notes returns what the talks give the presenter to say about a lesson's slides, by the slide's name.
+// Notes returns what the talks give the presenter to say about a lesson's slides, by the slide's ID.
 // A room does not store its talk, so they apply wherever the lesson is presented. Later talks win.
-func Notes(list []*Talk, lesson, lang string) map[string]string {
-	notes := make(map[string]string)
+func Notes(list []*Talk, l *lesson.Lesson, lang string) map[string]string {
+	notes, slides := make(map[string]string), slidesOf(rowsOf(l))
 	for _, t := range list {
 		for _, p := range t.Parts {
 			for _, n := range p.notes {
-				if p.Lesson == lesson {
-					notes[n.text] = n.say.In(lang)
+				if named := n.usual(slides); p.Lesson == l.Slug && len(named) > 0 {
+					notes[named[0].id] = n.say.In(lang)
 				}
 			}
 		}

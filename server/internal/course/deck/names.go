@@ -1,0 +1,78 @@
+package deck
+
+import (
+	"cmp"
+	_ "embed"
+	"strconv"
+	"strings"
+	"sync"
+)
+
+//go:embed released-names.tsv
+var releasedTable string
+
+// released maps a built-in lesson's slug and a released name to the Place of its slide.
+var released = sync.OnceValue(func() map[string]map[string]string {
+	lessons := make(map[string]map[string]string)
+	for line := range strings.Lines(releasedTable) {
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		fields := strings.Fields(line)
+		slug, name, place := fields[0], fields[1], fields[len(fields)-1]
+		if lessons[slug] == nil {
+			lessons[slug] = make(map[string]string)
+		}
+		lessons[slug][name] = place
+	}
+	return lessons
+})
+
+// WasReleased reports whether a release gave the name to a slide or a poll of a built-in lesson.
+func WasReleased(slug, name string) bool { return released()[slug][name] != "" }
+
+// SetPlaces gives each of a lesson's slides its Place.
+func SetPlaces(slides []Slide) {
+	counts := make(map[string]int)
+	for i := range slides {
+		s := &slides[i]
+		if s.Kind == Title || s.Kind == Figure || s.Kind == Summary {
+			s.Place = s.ID
+			continue
+		}
+		s.Place = s.Section.Anchor() + "~" + string(s.Kind)
+		if counts[s.Place]++; counts[s.Place] > 1 {
+			s.Place += strconv.Itoa(counts[s.Place])
+		}
+	}
+}
+
+// KeepReleasedNames replaces the positional IDs of a built-in lesson's slides. A slide that was
+// released keeps the ID that it had then, and any other is named by its Place.
+func KeepReleasedNames(slug string, slides []Slide) {
+	names := make(map[string]string)
+	for name, place := range released()[slug] {
+		names[place] = name
+	}
+	for i, s := range slides {
+		slides[i].ID = cmp.Or(names[s.Place], s.Place)
+	}
+}
+
+// Section holds the anchors of the headings that something is under, by level.
+type Section [6]string
+
+// Enter returns the section that a heading starts. Its level is from 1 to 6.
+func (s Section) Enter(level int, anchor string) Section {
+	s[level-1] = anchor
+	clear(s[level:])
+	return s
+}
+
+// Anchor returns the anchor of the nearest heading, or "" before the first.
+func (s Section) Anchor() (nearest string) {
+	for _, anchor := range s {
+		nearest = cmp.Or(anchor, nearest)
+	}
+	return nearest
+}

@@ -1,0 +1,20 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { findRow, firstPageOf } from "./row-names.js";
+
+const rows = [["~title"], ["+1", "en11111111"], ["+2", "en22222222"], ["+3", "en22222222"]].map(([key, mark]) => ({ dataset: { key, mark } }));
+
+for (const [what, name, others, want] of [
+  ["a moved slide", "+2@en11111111", [], "+1"],
+  ["one of two equal slides", "+3@en22222222", [], "+3"],
+  ["a reworded slide", "+1@en99999999", [], "+1"],
+  ["a reworded slide that is also stored under its new name", "+1@en99999999", ["+1@en11111111"], "+1"],
+  ["a name without a mark", "+2", [], "+2"],
+  ["a name from another language", "+2@zh11111111", [], "+2"],
+  ["a deleted slide", "+4@en99999999", [], undefined],
+  ["a deleted slide whose key another has taken", "+1@en99999999", ["+2@en11111111"], undefined],
+]) {
+  test(what, () => assert.equal(findRow(rows, name, [name, ...others])?.dataset.key, want));
+}
+
+test("a page belongs to its slide", () => assert.equal(firstPageOf("run+1.2@en99999999"), "run+1"));
