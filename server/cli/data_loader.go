@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"lockstep/lessons"
 	"lockstep/server/internal/course/userfiles"
@@ -191,10 +193,16 @@ func (d dataFlag) scenarios(stderr io.Writer, needed ...string) (*scenario.Libra
 	return library, m, nil
 }
 
+// builtInPhrases holds the catalogs by language, for a process that runs several commands.
+var builtInPhrases sync.Map
+
 // phrases loads a language's phrase catalog, and warns about invalid files.
 func (d dataFlag) phrases(stderr io.Writer, lang string) (phrases phrase.Catalog, err error) {
 	if err := checkLang(lang); err != nil {
 		return nil, err
+	}
+	if cached, ok := builtInPhrases.Load(lang); ok && d.Data == "" {
+		return maps.Clone(cached.(phrase.Catalog)), nil
 	}
 	l, err := d.loader()
 	if err != nil {
@@ -205,5 +213,8 @@ func (d dataFlag) phrases(stderr io.Writer, lang string) (phrases phrase.Catalog
 		return err
 	}, "phrases")
 	l.warn(stderr)
+	if err == nil && d.Data == "" {
+		builtInPhrases.Store(lang, maps.Clone(phrases))
+	}
 	return phrases, err
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io/fs"
 	"slices"
+	"sync"
 
 	"lockstep/sim/run"
 )
@@ -14,6 +15,7 @@ type loader struct {
 	options  Options
 	course   *Course
 	traces   *traceCache
+	samples  *sync.Map // complete samples by file, which blocks and translations share
 	problems []error
 	deferred map[string]*deferredLesson // by slug
 	rounds   []string                   // their slugs; the built-in rounds stay out of the course when an author has others
@@ -36,7 +38,8 @@ func Load(fsys fs.FS, o Options) (*Course, error) {
 		skipped: make(map[string]string), images: make(map[string]image), rounds: roundsIn(fsys),
 	}
 	ld := &loader{
-		fsys: fsys, options: o, course: c, traces: &traceCache{play: o.Play}, deferred: make(map[string]*deferredLesson),
+		samples: new(sync.Map),
+		fsys:    fsys, options: o, course: c, traces: &traceCache{play: o.Play}, deferred: make(map[string]*deferredLesson),
 		targets: make(map[string]*document), assets: make(map[string]bool), imageURLs: make(map[string]string),
 	}
 	ld.rounds = []string{c.rounds, roundsIn(o.BuiltIn)}
@@ -62,7 +65,10 @@ func Load(fsys fs.FS, o Options) (*Course, error) {
 			}
 			d = readDocument(o.BuiltIn, file)
 			d.lesson.IsRounds = slices.Contains(ld.rounds, d.lesson.Slug)
-			if ld.render(o.BuiltIn, d) != nil {
+			ld.samples.Clear() // the built-in lesson shows the built-in samples, and the next one the author's
+			err = ld.render(o.BuiltIn, d)
+			ld.samples.Clear()
+			if err != nil {
 				continue
 			}
 		}

@@ -47,7 +47,7 @@ func (c *compiler) readDriver(file string) (*Program, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	sample, err := samplefile.Complete(c.readSampleFile, file)
+	sample, err := c.completeSample(file)
 	if err != nil {
 		return nil, err
 	}

@@ -125,7 +125,7 @@ func (c *compiler) readSample(x *Code, s *Sample, parts []string) error {
 	choose := samplefile.Parts
 	if x.isExcerpt {
 		choose = samplefile.Excerpt
-		complete, err := samplefile.Complete(c.readSampleFile, s.File)
+		complete, err := c.completeSample(s.File)
 		if err != nil {
 			return err
 		}
@@ -140,6 +140,18 @@ func (c *compiler) readSample(x *Code, s *Sample, parts []string) error {
 		x.Program, err = c.readDriver(s.File)
 	}
 	return err
+}
+
+// completeSample joins a sample with its shared files, once for the whole course.
+func (c *compiler) completeSample(file string) (string, error) {
+	if text, ok := c.samples.Load(file); ok {
+		return text.(string), nil
+	}
+	text, err := samplefile.Complete(c.readSampleFile, file)
+	if err == nil {
+		c.samples.Store(file, text)
+	}
+	return text, err
 }
 
 func (c *compiler) readSampleFile(file string) (string, error) {
