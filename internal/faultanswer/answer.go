@@ -8,7 +8,7 @@
 //   - [Damaged]: damage follows the fault. The reason is how link 2 came about.
 //   - [Stopped]: no client can acquire the lock again.
 //   - [Protected] or [Lucky]: the reason is the link that fails, for the work that gets furthest
-//     along the chain. A deadline check, a timely copy and an interrupted watchdog are luck.
+//     along the chain. A deadline check, an interrupted watchdog and a timely copy without WAIT are luck.
 //
 // The rule covers one or two clients that share a built-in, exclusive lock on Redis. It leaves
 // other systems to the verdict, as it does any run whose trace shows no reason. Only the server
@@ -19,6 +19,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/verdict"
@@ -58,6 +59,9 @@ func OrVerdict(c phrase.Catalog, events []*trace.Event, v verdict.Verdict) wire.
 		return x
 	}
 	x := wire.Explanation{Headline: v.Headline, Reason: v.FirstCause(), Seq: max(len(events)-1, 0)}
+	if i := slices.IndexFunc(events, because.IsDamage); i >= 0 {
+		x.Reason = verdict.Join(c, x.Reason, unfenced(c, events, events[i]))
+	}
 	if i := lastIndex(events, affectsVerdict); i >= 0 {
 		x.Seq = max(i, v.Seq)
 	}
@@ -85,6 +89,7 @@ const (
 	inTime                 // the work ended before the lock was lost
 	copied                 // the key outlived its node
 	unknown                // no lock was lost, but the rule does not know why
+	remedied               // WAIT, min-replicas-to-write or fsync kept a lock from being lost
 	noRival                // nobody acquired the lost lock
 	noConflict             // the two holders did not both write what they had read
 	guarded                // the resource rejected a write
@@ -98,7 +103,7 @@ func (k kind) class() string {
 		return Damaged
 	case stopped:
 		return Stopped
-	case spare, majority, freed, renewed, guarded:
+	case spare, majority, freed, renewed, remedied, guarded:
 		return Protected
 	}
 	return Lucky
@@ -127,7 +132,8 @@ func (r *run) decide() finding {
 	if stop := r.stop(); stop.reason != "" && (stop.at.Kind == trace.Decide || best.kind < noRival) {
 		return stop
 	}
-	if r.end.Verdict == trace.VerdictIncomplete || best.kind <= noRival && r.first(r.tap, r.end, r.failsOtherwise) != nil {
+	unexplained := best.kind <= noRival && r.first(r.tap, r.end, r.failsOtherwise) != nil && !r.explainsRefusals(best)
+	if r.end.Verdict == trace.VerdictIncomplete || unexplained {
 		return finding{}
 	}
 	return best
@@ -149,6 +155,9 @@ func (r *run) furthest() (best finding) {
 		case !r.spoiled(t):
 			consider(r.afterLoss(t))
 		}
+	}
+	for _, f := range r.remedies() {
+		consider(f)
 	}
 	if r.tap != r.start {
 		consider(r.beforeLoss(r.tap))

@@ -22,6 +22,8 @@ func (r *run) hint(f finding) (key, who string) {
 		return "shop.hint.heal", ""
 	case f.kind == damaged && r.lackedWatchdog(r.writer(f.at)):
 		return "shop.hint.watchdog", ""
+	case r.harms != nil && r.start.Resources[0].Guard == "fencing":
+		return "tap.hint", ""
 	case r.harms != nil:
 		return "shop.hint.fence", ""
 	case f.kind == guarded:

@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/analysis/history"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
+	"lockstep/web/verdict"
 )
 
 // howLost returns the clauses for link 2, in order of time: how a turn lost its lock, and the other faults
@@ -41,7 +42,7 @@ func (r *run) lossClause(t *turn, shown *trace.Event, cause because.Cause, cause
 	case outside != "":
 		return clause{text: outside}
 	case t.loss.What == trace.WhatRestart: // a verdict names the crash, which by itself loses nothing
-		return say("restarted", r.restarted(free, t)...)
+		return say("restarted", r.restarted(free, t.hold, t.loss)...)
 	case t.sent != nil && t.sent.Seq < t.loss.Seq:
 		return say("in-flight")
 	case t.loss.Kind == trace.Exec && t.loss.Who == trace.Operator: // after a failover, a verdict names the replica's copy
@@ -103,10 +104,10 @@ func causeOfLoss(t *turn, causes []because.Cause) because.Cause {
 	return causes[max(fitting, 0)]
 }
 
-// restarted returns those of the nodes that restarted between a turn's start and its loss.
-func (r *run) restarted(nodes []trace.NodeID, t *turn) []trace.NodeID {
+// restarted returns those of the nodes that restarted between two events.
+func (r *run) restarted(nodes []trace.NodeID, from, to *trace.Event) []trace.NodeID {
 	return slices.DeleteFunc(nodes, func(id trace.NodeID) bool {
-		return r.first(t.hold, t.loss, func(e *trace.Event) bool { return e.What == trace.WhatRestart && e.Who == string(id) }) == nil
+		return r.first(from, to, func(e *trace.Event) bool { return e.What == trace.WhatRestart && e.Who == string(id) }) == nil
 	})
 }
 
@@ -138,11 +139,12 @@ func (r *run) damage(harm *trace.Event) finding {
 			if !rival.wrote() || because.Refusal(rival.end) || rival.end.Seq > harm.Seq {
 				continue
 			}
+			gap := unfenced(r.phrases, r.events, harm)
 			switch both, clauses := r.overlap(t, rival); {
-			case clauses == 1:
+			case clauses == 1 && gap == "":
 				return finding{damaged, r.say("both-wrote", "overlap", both), harm}
-			case clauses > 1: // the headline says that both wrote, and a phone has no room to repeat it
-				return finding{damaged, r.say("sentence", "text", both), harm}
+			case clauses > 0: // the headline says that both wrote, and a phone has no room to repeat it
+				return finding{damaged, verdict.Join(r.phrases, r.say("sentence", "text", both), gap), harm}
 			}
 		}
 	}

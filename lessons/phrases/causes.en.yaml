@@ -26,3 +26,6 @@ verdict.cause.watchdog.refused: "{who}’s renewal at {t} returned {reply} and l
 verdict.cause.watchdog.refused.program: "{who} tried to renew with the {cmd}, which returned {reply} and left the TTL as it was."
 verdict.cause.watchdog.shortened: "{who}’s renewal at {t} set the TTL to only {ttl}."
 verdict.cause.watchdog.shortened.program: "{who} renewed with the {cmd}, which set the TTL to only {ttl}."
+verdict.unfenced.read: "Fencing accepted both writes, because {who}’s read carried no token: {with} wrote with token {low} before the guard had seen {high}."
+verdict.unfenced.late: "Fencing accepted both writes, because the stale holder had the higher token: {who} drew {high} in a separate request, after {with} drew {low}."
+verdict.unfenced.rollback: "Fencing accepted both writes, because the token counter went back: {with} drew {low} after the stale holder {who} had drawn {high}."

@@ -26,3 +26,6 @@ verdict.cause.watchdog.refused: "Pembaharuan {who} pada {t} memulangkan {reply} 
 verdict.cause.watchdog.refused.program: "{who} cuba memperbaharui kunci dengan {cmd}, yang memulangkan {reply} dan tidak mengubah TTL."
 verdict.cause.watchdog.shortened: "Pembaharuan {who} pada {t} menetapkan TTL kepada {ttl} sahaja."
 verdict.cause.watchdog.shortened.program: "{who} memperbaharui kunci dengan {cmd}, yang menetapkan TTL kepada {ttl} sahaja."
+verdict.unfenced.read: "Fencing menerima kedua-dua penulisan kerana bacaan {who} tidak membawa token: {with} menulis dengan token {low} sebelum sumber melihat token {high}."
+verdict.unfenced.late: "Fencing menerima kedua-dua penulisan kerana pemegang lama mempunyai token yang lebih tinggi: {who} mendapat {high} melalui permintaan berasingan, selepas {with} mendapat {low}."
+verdict.unfenced.rollback: "Fencing menerima kedua-dua penulisan kerana pembilang token berundur: {with} mendapat {low} selepas pemegang lama, {who}, mendapat {high}."

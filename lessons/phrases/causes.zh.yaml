@@ -26,3 +26,6 @@ verdict.cause.watchdog.refused: "{who} 在 {t} 的续期返回 {reply}，TTL 没
 verdict.cause.watchdog.refused.program: "{who} 用 {cmd} 续期，但它返回 {reply}，TTL 没有变化。"
 verdict.cause.watchdog.shortened: "{who} 在 {t} 续期时，只把 TTL 设为 {ttl}。"
 verdict.cause.watchdog.shortened.program: "{who} 用 {cmd} 续期，却只把 TTL 设为 {ttl}。"
+verdict.unfenced.read: "{who} 读取时没有携带防护令牌，{with} 用令牌 {low} 写入时，资源端还没见过令牌 {high}，所以两次写入都被接受。"
+verdict.unfenced.late: "防护令牌是单独申请的：{with} 先拿到 {low}，已失去锁的 {who} 反而拿到更大的 {high}，所以两次写入都被接受。"
+verdict.unfenced.rollback: "防护令牌的计数器回退了：{who} 先拿到 {high}，后加锁的 {with} 却拿到 {low}，所以两次写入都被接受。"

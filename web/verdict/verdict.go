@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/analysis/diagnosis"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
@@ -188,6 +189,9 @@ func (x *explainer) explainViolation() {
 	}
 	if !slices.ContainsFunc(x.causes, func(c because.Cause) bool { return c.Gone != nil }) { // no cause tells of a lost lock
 		x.addExpiryDuringWork()
+	}
+	if gap := diagnosis.WhyUnfenced(x.events, x.first(because.IsDamage)); gap != nil {
+		x.say("verdict.unfenced."+gap.Reason, gap.Args()...)
 	}
 	promised := false
 	for _, e := range x.why.Events {
