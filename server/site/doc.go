@@ -10,6 +10,7 @@
 //	/{lang}/libraries           defaults and pitfalls of lock libraries
 //	/{lang}/run/{link}          a run, narrated step by step
 //	/{lang}/play[/{scenario}]   the playground
+//	/{lang}/rows                its panel, as JSON
 //	[/{lang}]/rounds            the first unsolved round
 //	/{lang}/rounds/{slug}       the ending of the rounds
 //	/{lang}/strips/{slug}/...   the pictures of a challenge's control, and the ending's table

@@ -72,6 +72,7 @@ func simulationFeatures(c *Config, layout *pageLayout, errors *errorPages, stage
 			groups: c.Groups, groupsErr: c.NoGroups, course: c.Course, library: c.Library,
 			stage: stage, cache: cache, layout: layout, errors: errors,
 		},
+		newRowsAPI(c),
 		&stripsAPI{course: c.Course, phrases: c.Phrases, strips: newStripCache(c.Library, c.Runs), replies: newPageCache(), errors: errors, log: c.Log},
 		&roundsPages{course: c.Course, stage: stage, cache: cache, layout: layout, errors: errors},
 		&runPages{

@@ -38,8 +38,15 @@ type lender interface {
 
 // newStripCache returns a cache whose runs queue as the server's own, because all visitors share them.
 func newStripCache(library *scenario.Library, runs Runs) *strips.Cache {
-	ctx := horizon.AllowAfterWrites(context.Background())
-	return &strips.Cache{Play: func(r *run.Run, read func([]trace.Event)) error {
+	return &strips.Cache{Play: newBorrower(horizon.AllowAfterWrites(context.Background()), library, runs)}
+}
+
+// newBorrower returns a function that simulates a run which is read only once. It fails once ctx is done.
+func newBorrower(ctx context.Context, library *scenario.Library, runs Runs) func(*run.Run, func([]trace.Event)) error {
+	return func(r *run.Run, read func([]trace.Event)) error {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
 		if pool, ok := runs.(lender); ok {
 			return pool.Lend(ctx, library.Link(r), read)
 		}
@@ -48,7 +55,7 @@ func newStripCache(library *scenario.Library, runs Runs) *strips.Cache {
 			read(played.Events)
 		}
 		return err
-	}}
+	}
 }
 
 func (a *stripsAPI) register(mux *http.ServeMux) error {

@@ -1,0 +1,65 @@
+package lockpanel
+
+import (
+	"context"
+	"errors"
+
+	"golang.org/x/sync/singleflight"
+
+	"lockstep/server/internal/sizedlru"
+)
+
+const maxCacheBytes = 8 << 20
+
+// Cache holds the rows of recent setups, for all languages. It is safe for concurrent use.
+type Cache struct {
+	rows    *sizedlru.Cache[[]Row]
+	pending singleflight.Group
+}
+
+// NewCache returns an empty cache.
+func NewCache() *Cache { return &Cache{rows: sizedlru.New(maxCacheBytes, size)} }
+
+func size(rows []Row) int {
+	const rowBytes, paramBytes = 2 << 10, 64 // a row includes up to three actions
+	bytes := rowBytes * max(len(rows), 1)
+	for _, row := range rows {
+		if row.Run != nil {
+			for _, p := range row.Run.Params {
+				bytes += paramBytes + len(p.Name) + len(p.Value)
+			}
+		}
+	}
+	return bytes
+}
+
+// key identifies all that the rows depend on, so taps do not change it.
+func (s *Setup) key() string {
+	r := s.Run
+	r.Actions, r.Choices, r.Edition = nil, nil, s.scenario.Edition
+	return r.UncompressedLink()
+}
+
+// Get returns the rows of a setup, and reports whether they are known. They must not be modified.
+func (c *Cache) Get(s *Setup) ([]Row, bool) { return c.rows.Get(s.key()) }
+
+// Compute is like [Setup.Rows], and caches the result. Concurrent callers share one computation, and
+// if its caller leaves, another takes over. The player must fail once ctx is done.
+func (c *Cache) Compute(ctx context.Context, s *Setup, player Player) ([]Row, error) {
+	key := s.key()
+	for {
+		rows, err, shared := c.pending.Do(key, func() (any, error) {
+			if rows, ok := c.rows.Get(key); ok {
+				return rows, nil
+			}
+			rows, err := s.Rows(player)
+			if err == nil {
+				c.rows.Put(key, rows)
+			}
+			return rows, err
+		})
+		if abandoned := shared && errors.Is(err, context.Canceled) && ctx.Err() == nil; !abandoned {
+			return rows.([]Row), err
+		}
+	}
+}

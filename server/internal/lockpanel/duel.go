@@ -1,0 +1,207 @@
+package lockpanel
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strconv"
+
+	"lockstep/sim/run"
+	"lockstep/sim/strictyaml"
+	"lockstep/sim/trace"
+	"lockstep/sim/world"
+)
+
+// Player simulates a run. The events are valid only during the call of read.
+type Player func(r *run.Run, read func([]trace.Event)) error
+
+// maxSteps limits the events and heartbeats of all the runs of one panel.
+const maxSteps = 2_000_000
+
+// A budget plays the runs of one panel. After an error, or beyond [maxSteps], every run is incomplete.
+type budget struct {
+	player Player
+	steps  int
+	err    error
+}
+
+// A duel is a setup without faults, in which each client has one order. The holder acquires the lock
+// first, and the recipes choose when the rival arrives.
+type duel struct {
+	*Setup
+	budget        *budget
+	holder, rival *world.Client
+
+	calm outcome // the run from which the holder's timings are read
+}
+
+// ordersOnce returns the setup with its assumptions, without faults, and with at least two clients
+// that have one order each.
+func (s *Setup) ordersOnce() (*Setup, error) {
+	once := s.withAssumptions()
+	once.Run.Actions, once.Run.Choices = nil, nil
+	if len(s.config.Faults) > 0 {
+		once.set("faults", "[]")
+	}
+	if s.isShop() {
+		once.unset("lock.retry_delay")
+		once.set("lock.retries", "10")
+	}
+	sources := s.clientSources()
+	for i, c := range s.config.Clients {
+		if c.RepeatUntil > 0 {
+			once.set("clients."+string(c.ID), oneOrder(sources[i], c.ID))
+		}
+	}
+	if len(sources) == 1 {
+		id := either[trace.ClientID](s.first().ID == "B", "A", "B")
+		once.set("clients.1", oneOrder(sources[0], id))
+		once.setStart(id, s.first().Start.Add(trace.Second))
+	}
+	return once, once.compile()
+}
+
+// oneOrder returns the source of a valid client under an id, without its repeat.
+func oneOrder(source strictyaml.Value, id trace.ClientID) string {
+	text, _ := source.JSON("")
+	client := make(map[string]any)
+	json.Unmarshal(text, &client)
+	client["id"] = id
+	delete(client, "repeat")
+	text, _ = json.Marshal(client)
+	return string(text)
+}
+
+func (s *Setup) setStart(id trace.ClientID, t trace.Time) {
+	s.set(clientPath(id, "start"), trace.Duration(max(t, 0)).String())
+}
+
+func newDuel(s *Setup, b *budget) *duel {
+	once, err := s.ordersOnce()
+	d := &duel{Setup: once, budget: b}
+	if err != nil {
+		return d // its calm run is incomplete
+	}
+	d.cast(d.first().ID)
+	if d.calm = d.play(d.Setup); d.calm.firstHolder != d.holder.ID && d.calm.firstHolder != "" {
+		d.cast(d.calm.firstHolder)
+		d.calm = d.play(d.Setup)
+	}
+	if raced := d.rival.Start <= d.calm.holder.held; raced && !d.calm.damaged {
+		d.calm = d.play(d.starting(d.holder.Start, d.calm.holder.held.Add(trace.Second)))
+	}
+	return d
+}
+
+// cast chooses the holder, and as its rival a client that writes to the same resource, if any does.
+func (d *duel) cast(holder trace.ClientID) {
+	clients := d.config.Clients
+	i := slices.IndexFunc(clients, func(c world.Client) bool { return c.ID == holder })
+	j := slices.IndexFunc(clients, func(c world.Client) bool {
+		return c.ID != holder && c.Job.Resource == clients[i].Job.Resource && !c.Job.Shared
+	})
+	d.holder, d.rival = &clients[i], &clients[either(j >= 0, j, (i+1)%len(clients))]
+}
+
+// starting returns the setup with these start times.
+func (d *duel) starting(holder, rival trace.Time) *Setup {
+	s := d.clone()
+	if holder != d.holder.Start {
+		s.setStart(d.holder.ID, holder)
+	}
+	s.setStart(d.rival.ID, rival)
+	return s
+}
+
+func (d *duel) play(s *Setup, actions ...run.Action) (o outcome) {
+	b, r := d.budget, s.Run
+	if b.err != nil || b.steps > maxSteps || len(r.Params) > run.MaxParams {
+		return o
+	}
+	r.Actions = actions
+	b.err = b.player(&r, func(events []trace.Event) {
+		o = readOutcome(events, d.holder.ID, d.rival.ID)
+		b.steps += len(events) + d.heartbeats(events[len(events)-1].T)
+	})
+	o.run = &r
+	return o
+}
+
+// heartbeats estimates the pings of a run, which take time but leave no events.
+func (d *duel) heartbeats(end trace.Time) int {
+	interval := min(d.config.Replication.DownAfter, trace.Second)
+	if interval == 0 {
+		return 0
+	}
+	return min(int(trace.Duration(end)/interval)*len(d.config.Nodes)*len(d.config.Nodes), world.MaxWork)
+}
+
+// slack is the allowance for the varying latency of a client's messages.
+func (d *duel) slack() trace.Duration { return 3 * d.config.Network.Usual.Max }
+
+// lead is how long before the holder's write the rival must start, to read the old value.
+func (d *duel) lead() trace.Duration { return d.calm.holder.read.Sub(d.holder.Start) + d.slack() }
+
+// exposure is the time from the holder's acquisition to its write.
+func (d *duel) exposure() trace.Duration { return d.calm.holder.writing.Sub(d.calm.holder.held) }
+
+// A recipe is one way to time a fault.
+type recipe struct {
+	faults []run.Action
+
+	// timed returns further faults that depend on when the rival arrives. It may be nil.
+	timed func(arrival trace.Time) run.Action
+
+	lateStart trace.Duration // added to the holder's start
+	lateWrite trace.Duration // by how much the faults are expected to delay its write
+}
+
+// attack plays a recipe with the rival arriving just before the holder writes. A fault can slow either
+// client, so a rival that misses that moment gets a second run, timed from the first.
+func (d *duel) attack(r recipe) outcome {
+	play := func(arrival trace.Time) outcome {
+		faults := r.faults
+		if r.timed != nil {
+			faults = append(slices.Clip(faults), r.timed(arrival))
+		}
+		return d.play(d.starting(d.holder.Start.Add(r.lateStart), arrival), faults...)
+	}
+	write := d.calm.holder.written.Add(r.lateStart + r.lateWrite)
+	arrival := max(write.Add(-d.lead()), 0)
+	o := play(arrival)
+	early := cmp.Or(o.holder.written, write).Sub(o.rival.answered())
+	missed := o.holder.held > 0 && o.rival.answered() > 0 && (early <= 0 || early > 2*d.lead())
+	if o.damaged || o.rejected || !o.complete || !missed {
+		return o
+	}
+	again := play(arrival.Add(early - min(d.slack(), d.exposure())/2))
+	return either(o.overlap && !again.overlap, o, again)
+}
+
+// patient returns the setup in which the holder starts at once, and retries for longer than a failover takes.
+func (d *duel) patient() *Setup {
+	const retries = 60
+	if len(d.servers(trace.RoleReplica)) == 0 {
+		return d.starting(0, trace.Time(trace.Second))
+	}
+	wait := d.failoverTime()
+	s := d.starting(0, trace.Time(wait))
+	s.set(clientPath(d.holder.ID, "lock.retries"), strconv.Itoa(retries))
+	s.set(clientPath(d.holder.ID, "lock.retry_delay"), (2 * wait / retries).String())
+	s.set(clientPath(d.holder.ID, "lock.deadline"), "none")
+	return s
+}
+
+// failoverTime is the time by which a failover has ended, unless its first election fails.
+func (d *duel) failoverTime() trace.Duration { return d.config.Replication.DownAfter + 3*trace.Second }
+
+// covered reports whether the recipes are made for this kind of lock. For any other, finding no
+// damage means little.
+func (d *duel) covered() bool {
+	o := &d.holder.Lock
+	majority := o.Quorum == 0 || 2*o.Quorum > len(o.Nodes)
+	others := len(o.Sentinels) - 1
+	canSpareSentinel := others < 0 || others >= max(d.config.Replication.Quorum, len(o.Sentinels)/2+1)
+	neverPromoted := slices.ContainsFunc(d.config.Nodes, func(n world.Node) bool { return n.Role == trace.RoleReplica && n.Priority == 0 })
+	return d.calm.hasStory && majority && canSpareSentinel && !neverPromoted && d.config.Network.Usual.LossPPM == 0
+}

@@ -1,0 +1,227 @@
+package lockpanel
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"lockstep/internal/playground/shop"
+	"lockstep/sim/redis"
+	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
+	"lockstep/sim/world"
+)
+
+// The groups of fields.
+const (
+	groupMain       = "main"
+	groupRemedy     = "remedy"
+	groupAssumption = "assumption"
+)
+
+// The kinds of field.
+const (
+	kindDuration = "duration"
+	kindCount    = "count"
+	kindSwitch   = "switch"
+	kindChoice   = "choice"
+)
+
+const maxDuration = 60 * trace.Minute
+
+var (
+	setups   = []string{string(shop.Single), string(shop.Sentinel), string(shop.Redlock)}
+	policies = []string{redis.Never: "none", redis.EverySecond: trace.FsyncEverySecond, redis.Always: trace.FsyncAlways}
+)
+
+// A field reads and changes one value of a setup. That value is a number of microseconds, a count,
+// or an index of its options.
+type field struct {
+	name, group, kind string
+	least, most       int64
+	unit              string   // of a duration that is typed without one
+	options           []string // of a switch or a choice
+
+	applies func(*Setup) bool
+	get     func(*Setup) int64
+	set     func(*Setup, int64)
+}
+
+// fields lists the fields in the order in which they are shown and applied.
+var fields = []field{
+	{
+		name: "setup", group: groupMain, kind: kindChoice, options: setups, applies: (*Setup).isShop,
+		get: func(s *Setup) int64 { return int64(slices.Index(setups, string(s.shopSetup()))) },
+		set: func(s *Setup, i int64) { s.setShopSetup(shop.Setup(setups[i])) },
+	},
+	durationField("ttl", groupMain, "s", trace.Millisecond, (*Setup).expires,
+		func(s *Setup) trace.Duration { return s.first().Lock.TTL }, (*Setup).setTTL),
+	durationField("work", groupMain, "s", trace.Millisecond, func(*Setup) bool { return true },
+		func(s *Setup) trace.Duration { return s.first().Job.Takes }, (*Setup).setWork),
+	switchField("watchdog", groupMain, (*Setup).canRenew,
+		func(s *Setup) bool { return s.first().Lock.Watchdog > 0 }, (*Setup).setWatchdog),
+	switchField("fencing", groupMain, (*Setup).canFence, (*Setup).fenced, (*Setup).setFencing),
+
+	switchField("fsync", groupRemedy, (*Setup).usesRedis, (*Setup).fsyncs,
+		func(s *Setup, on bool) { s.setPersistence(either(on, redis.Always, redis.Never)) }),
+	switchField("wait", groupRemedy, (*Setup).canWait,
+		func(s *Setup) bool { return s.first().Lock.Wait.Replicas > 0 }, (*Setup).setWait),
+	switchField("reads", groupRemedy, (*Setup).choosesReads,
+		func(s *Setup) bool { return s.first().Lock.FenceOnRead },
+		func(s *Setup, on bool) { s.setLock("fence_on_read", strconv.FormatBool(on)) }),
+
+	{
+		name: "nodes", group: groupAssumption, kind: kindCount, least: 1, most: world.MaxNodes, applies: (*Setup).independent,
+		get: func(s *Setup) int64 { return int64(len(s.servers(trace.RoleMaster))) },
+		set: func(s *Setup, n int64) { s.set("cluster.independent", strconv.FormatInt(n, 10)) },
+	},
+	{
+		name: "quorum", group: groupAssumption, kind: kindCount, least: 1, most: world.MaxNodes, applies: (*Setup).independent,
+		get: func(s *Setup) int64 { return int64(cmp.Or(s.first().Lock.Quorum, s.majority())) },
+		set: func(s *Setup, n int64) {
+			s.setLock("quorum", either(int(n) == s.majority(), "majority", strconv.FormatInt(n, 10)))
+		},
+	},
+	{
+		name: "replicas", group: groupAssumption, kind: kindCount, least: 1, most: world.MaxNodes - 1, applies: (*Setup).replicated,
+		get: func(s *Setup) int64 { return int64(len(s.servers(trace.RoleReplica))) },
+		set: func(s *Setup, n int64) { s.set(assumedReplicas.Name, strconv.FormatInt(n, 10)) },
+	},
+	durationField("lag", groupAssumption, "ms", 0, (*Setup).replicated,
+		func(s *Setup) trace.Duration { return s.config.Replication.Lag },
+		func(s *Setup, d trace.Duration) { s.set(assumedLag.Name, d.String()) }),
+	durationField("down_after", groupAssumption, "s", 50*trace.Millisecond, (*Setup).hasSentinels,
+		func(s *Setup) trace.Duration { return s.config.Replication.DownAfter },
+		func(s *Setup, d trace.Duration) { s.set(assumedDownAfter.Name, d.String()) }),
+	{
+		name: "min_replicas", group: groupAssumption, kind: kindCount, most: world.MaxNodes - 1, applies: (*Setup).replicated,
+		get: func(s *Setup) int64 { return int64(s.config.Replication.MinReplicasToWrite) },
+		set: func(s *Setup, n int64) {
+			s.assume(assumedReplicas) // the live shop needs the replicas that the panel shows
+			s.set("cluster.replicated.min_replicas_to_write", strconv.FormatInt(n, 10))
+		},
+	},
+	{
+		name: "persistence", group: groupAssumption, kind: kindChoice, options: policies, applies: (*Setup).usesRedis,
+		get: func(s *Setup) int64 { return int64(s.persistence()) },
+		set: func(s *Setup, i int64) { s.setPersistence(redis.Persistence(i)) },
+	},
+}
+
+func fieldNamed(name string) *field {
+	return &fields[slices.IndexFunc(fields, func(f field) bool { return f.name == name })]
+}
+
+func durationField(name, group, unit string, least trace.Duration, applies func(*Setup) bool,
+	get func(*Setup) trace.Duration, set func(*Setup, trace.Duration),
+) field {
+	return field{
+		name: name, group: group, kind: kindDuration, unit: unit, least: int64(least), most: int64(maxDuration), applies: applies,
+		get: func(s *Setup) int64 { return int64(get(s)) },
+		set: func(s *Setup, n int64) { set(s, trace.Duration(n)) },
+	}
+}
+
+func switchField(name, group string, applies, get func(*Setup) bool, set func(*Setup, bool)) field {
+	return field{
+		name: name, group: group, kind: kindSwitch, options: []string{"off", "on"}, applies: applies,
+		get: func(s *Setup) int64 { return either[int64](get(s), 1, 0) },
+		set: func(s *Setup, n int64) { set(s, n == 1) },
+	}
+}
+
+func either[T any](condition bool, yes, no T) T {
+	if condition {
+		return yes
+	}
+	return no
+}
+
+func (s *Setup) expires() bool {
+	return s.first().Lock.TTL > 0 && s.first().Lock.Kind != trace.LockCounter
+}
+
+func (s *Setup) canRenew() bool { return s.expires() && s.first().Lock.Kind != trace.LockGetSet }
+
+func (s *Setup) canWait() bool { return s.replicated() && s.first().Lock.Kind != trace.LockRedlock }
+
+func (s *Setup) canFence() bool {
+	return !slices.ContainsFunc(s.config.Clients, func(c world.Client) bool { return len(c.ExtraJobs) > 0 })
+}
+
+func (s *Setup) fenced() bool { return scenario.Fenced(s.config) }
+
+// choosesReads reports whether tokens on reads are optional. The Fencing switch includes them.
+func (s *Setup) choosesReads() bool { return s.fenced() && !s.overrides(scenario.FencingParam) }
+
+func (s *Setup) hasSentinels() bool { return len(s.first().Lock.Sentinels) > 0 }
+
+func (s *Setup) independent() bool {
+	return s.first().Lock.Kind == trace.LockRedlock && s.config.Shards() == 0 && s.clusterPath("independent") == "cluster.independent"
+}
+
+func (s *Setup) majority() int { return len(s.first().Lock.Nodes)/2 + 1 }
+
+func (s *Setup) fsyncs() bool { return s.persistence() == redis.Always }
+
+// persistence returns the weakest policy of any node.
+func (s *Setup) persistence() redis.Persistence {
+	weakest := redis.Always
+	for _, n := range s.config.Nodes {
+		if isRedis(n) {
+			weakest = min(weakest, n.Fsync)
+		}
+	}
+	return weakest
+}
+
+// forgets reports whether a server can lose a key in a crash.
+func forgets(n world.Node) bool { return isRedis(n) && n.Fsync != redis.Always }
+
+func (s *Setup) setTTL(ttl trace.Duration) {
+	s.setLock("ttl", ttl.String())
+	s.fitShop(ttl, s.first().Job.Takes)
+}
+
+// setWork makes every client write at the end of its work. One that wrote after its release still does.
+func (s *Setup) setWork(work trace.Duration) {
+	for i, source := range s.clientSources() {
+		c := &s.config.Clients[i]
+		s.set(clientPath(c.ID, "work.takes"), work.String())
+		if hasKey(source, "work", "write_at") {
+			s.set(clientPath(c.ID, "work.write_at"), (work + max(0, c.Job.WriteAt-c.Job.Takes)).String())
+		}
+	}
+	s.fitShop(s.first().Lock.TTL, work)
+}
+
+func (s *Setup) setWatchdog(on bool) {
+	s.setLock("watchdog", either(on, usualRenewal, "none"))
+	if s.isShop() && on {
+		shop.Watchdog.Set(&s.Run, true)
+	}
+}
+
+func (s *Setup) setFencing(on bool) {
+	s.unset(scenario.FencingParam)
+	if s.compile() != nil || s.fenced() != on {
+		shop.Fencing.Set(&s.Run, on)
+	}
+}
+
+func (s *Setup) setPersistence(policy redis.Persistence) {
+	s.set(s.clusterPath("persistence"), policies[policy])
+	differs := func(n world.Node) bool { return isRedis(n) && n.Fsync != policy }
+	if s.compile() == nil && slices.ContainsFunc(s.config.Nodes, differs) {
+		s.set(s.clusterPath("persist"), "{}")
+	}
+}
+
+func (s *Setup) setWait(on bool) {
+	s.setLock("wait", "{replicas: "+either(on, "1", "0")+", timeout: 1s}")
+	if on {
+		s.assume(assumedLag) // the live shop's own lag would make every WAIT time out
+	} else if s.isShop() && s.has(assumedLag.Name, assumedLag.Value) {
+		s.unset(assumedLag.Name)
+	}
+}

@@ -1,0 +1,149 @@
+package lockpanel
+
+import (
+	"errors"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"lockstep/server/mistake"
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
+	"lockstep/sim/world"
+	"lockstep/web/phrase"
+	"lockstep/web/words"
+)
+
+var (
+	errSyntax = errors.New("the value cannot be read")
+	errRange  = errors.New("the value is out of range")
+)
+
+// FieldError reports a value that a field cannot take.
+type FieldError struct {
+	Field string
+	cause error
+}
+
+func (e *FieldError) Error() string { return e.Field + ": " + e.cause.Error() }
+
+// Say returns the message to show beside the field.
+func (e *FieldError) Say(say phrase.Catalog) string {
+	f := fieldNamed(e.Field)
+	var conflict *scenario.InputError
+	if errors.As(e.cause, &conflict) {
+		return mistake.Say(say, conflict)
+	}
+	if f.options != nil {
+		return say.Say("rows.error.option", "options", strings.Join(f.options, ", "))
+	}
+	key := "rows.error." + either(e.cause == errRange, "range", f.kind)
+	return say.Say(key, "least", f.show(say, f.least).Text, "most", f.show(say, f.most).Text)
+}
+
+// Configure applies the typed values of fields to a run. It skips the fields that the lock does not
+// have, such as the replication lag of Redlock. A bad value is reported as a [*FieldError].
+func Configure(library *scenario.Library, base run.Run, typed url.Values) (*Setup, error) {
+	source, err := library.Resolve(&base)
+	if err != nil {
+		return nil, err
+	}
+	withoutPanel := &Setup{Run: base, scenario: source}
+	if library.CodeOf(&base) != scenario.BuiltinCode {
+		return withoutPanel, nil
+	}
+	s := withoutPanel.clone()
+	if err := s.compile(); err != nil {
+		return nil, err
+	}
+	if s.config.Traffic != nil || slices.ContainsFunc(s.config.Clients, func(c world.Client) bool { return c.Lock.Kind == "" }) {
+		return withoutPanel, nil
+	}
+	for i := range fields {
+		f := &fields[i]
+		if text := typed.Get(f.name); text != "" && f.applies(s) {
+			if err := s.enter(f, text); err != nil {
+				return nil, &FieldError{f.name, err}
+			}
+		}
+	}
+	return s, nil
+}
+
+// enter gives a field a typed value. The value that it already shows changes nothing.
+func (s *Setup) enter(f *field, text string) error {
+	value, err := f.parse(text)
+	if err != nil || value == f.get(s) {
+		return err
+	}
+	f.set(s, value)
+	return s.compile()
+}
+
+func (f *field) parse(text string) (n int64, err error) {
+	text = strings.ToLower(strings.TrimSpace(norm.NFKC.String(text))) // a Chinese keyboard may type ３０
+	switch f.kind {
+	case kindDuration:
+		var d trace.Duration
+		if d, err = trace.ParseDuration(text); errors.Is(err, trace.ErrNoUnit) {
+			d, err = trace.ParseDuration(text + f.unit)
+		}
+		n = int64(d)
+	case kindCount:
+		n, err = strconv.ParseInt(text, 10, 64)
+	default:
+		i := slices.Index(f.options, text)
+		return int64(i), either(i < 0, errSyntax, nil)
+	}
+	switch {
+	case err != nil && !errors.Is(err, trace.ErrTooLong):
+		return 0, errSyntax
+	case err != nil || n < f.least || n > f.most:
+		return 0, either(f.kind == kindDuration, errRange, errSyntax)
+	}
+	return n, nil
+}
+
+// Field is a field as a page shows it.
+type Field struct {
+	Name  string `json:"name"`
+	Group string `json:"group"`
+	Kind  string `json:"kind"`
+	Label string `json:"label"`
+	Value string `json:"value"` // for the address
+	Text  string `json:"text"`  // for the reader
+}
+
+// Fields returns the fields that the lock has. A run with traffic or a program has none.
+func (s *Setup) Fields(say phrase.Catalog) []Field {
+	shown := []Field{}
+	for i := range fields {
+		if f := &fields[i]; s.config != nil && f.applies(s) {
+			shown = append(shown, f.show(say, f.get(s)))
+		}
+	}
+	return shown
+}
+
+func (f *field) show(say phrase.Catalog, n int64) Field {
+	shown := Field{Name: f.name, Group: f.group, Kind: f.kind, Label: say.Say("rows.field." + f.name)}
+	switch f.kind {
+	case kindDuration:
+		d := trace.Duration(n)
+		shown.Value, shown.Text = d.String(), words.Span(say, d)
+		if d%trace.Minute == 0 && d <= maxDuration {
+			shown.Text = words.Rounded(say, d)
+		}
+		return shown
+	case kindCount:
+		shown.Value = strconv.FormatInt(n, 10)
+	default:
+		shown.Value = f.options[n]
+	}
+	shown.Text = shown.Value
+	return shown
+}

@@ -1,0 +1,98 @@
+package lockpanel
+
+import (
+	"cmp"
+
+	"lockstep/internal/picture/timechart"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// An outcome holds what the recipes need to know about one run. A time is 0 if its event never came.
+type outcome struct {
+	run *run.Run
+
+	complete bool
+	damaged  bool
+	rejected bool // the resource's guard stopped a read or a write
+	overlap  bool // two clients were in the critical section together
+	hasStory bool
+
+	firstHolder   trace.ClientID
+	holder, rival progress
+
+	// These events count only until the rival acquires the lock.
+	promoted, expired trace.Time
+}
+
+// progress records how far a client came.
+type progress struct {
+	decided  trace.Time // the end of its first attempt
+	held     trace.Time
+	read     trace.Time
+	writing  trace.Time // when it was about to send its write
+	written  trace.Time
+	renewals []trace.Time // those that began before its write
+
+	retried bool
+	acks    []trace.NodeID
+	quorum  int
+}
+
+func readOutcome(events []trace.Event, holder, rival trace.ClientID) outcome {
+	verdict := events[len(events)-1].Verdict
+	o := outcome{
+		complete: verdict != trace.VerdictIncomplete && verdict != trace.VerdictError,
+		damaged:  verdict == trace.VerdictBroken, hasStory: timechart.HasStory(&events[0]),
+	}
+	for i := range events {
+		e := &events[i]
+		switch {
+		case e.Kind == trace.Hold || e.Kind == trace.Enter:
+			o.firstHolder = cmp.Or(o.firstHolder, trace.ClientID(e.Who))
+		case e.Kind == trace.Read || e.Kind == trace.Write:
+			o.rejected = o.rejected || e.Why != ""
+		case e.Kind == trace.Violation:
+			o.overlap = o.overlap || e.Rule == trace.RuleMutualExclusion
+		case e.Kind == trace.Promote && o.rival.held == 0:
+			o.promoted = cmp.Or(o.promoted, e.T)
+		case e.Kind == trace.Expire && o.rival.held == 0:
+			o.expired = cmp.Or(o.expired, e.T)
+		}
+		switch trace.ClientID(e.Who) {
+		case holder:
+			o.holder.record(e)
+		case rival:
+			o.rival.record(e)
+		}
+	}
+	return o
+}
+
+func (p *progress) record(e *trace.Event) {
+	switch {
+	case e.Kind == trace.Decide && p.held == 0:
+		p.decided, p.retried = cmp.Or(p.decided, e.T), p.retried || !e.OK
+		p.acks, p.quorum = append(p.acks[:0], e.Acks...), e.Need
+	case e.Kind == trace.Hold || e.Kind == trace.Enter:
+		p.held = cmp.Or(p.held, e.T)
+	case e.Kind == trace.Read:
+		p.read = cmp.Or(p.read, e.T)
+	case e.Kind == trace.Write:
+		p.written = cmp.Or(p.written, e.T)
+	case e.Phase == trace.PhaseWrite:
+		p.writing = cmp.Or(p.writing, e.T)
+	case e.Phase == trace.PhaseRenew && p.writing == 0:
+		p.renewals = append(p.renewals, e.T)
+	}
+}
+
+// answered returns when the client's first attempt ended in a refusal, or in its read.
+func (p *progress) answered() trace.Time { return either(p.retried, p.decided, p.read) }
+
+// contested reports whether the rival tried to acquire the lock while the holder needed it.
+func (o *outcome) contested() bool {
+	answered := o.rival.answered()
+	inTime := o.holder.written == 0 || answered < o.holder.written
+	return o.holder.held > 0 && answered > o.holder.held && inTime
+}

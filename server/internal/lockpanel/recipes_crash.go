@@ -1,0 +1,116 @@
+package lockpanel
+
+import (
+	"slices"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// on returns an action that occurs at the holder's first event of a kind.
+func (d *duel) on(kind trace.Kind, a run.Action) run.Action {
+	a.When = &run.Trigger{Kind: kind, Who: string(d.holder.ID), Nth: 1}
+	return a
+}
+
+func at(t trace.Time, a run.Action) run.Action {
+	a.At = max(t, 0)
+	return a
+}
+
+// crash returns the crash of a node, which stays down if downtime is 0.
+func crash(node string, downtime trace.Duration) run.Action {
+	return run.Action{Verb: run.Crash, Target: node, Restart: downtime}
+}
+
+// grantors returns the servers that granted the holder's lock, starting with one that can forget it.
+func (d *duel) grantors() []string {
+	var forgetful, durable []string
+	for _, n := range d.config.Nodes {
+		switch {
+		case !slices.Contains(d.calm.holder.acks, n.ID):
+		case forgets(n):
+			forgetful = append(forgetful, string(n.ID))
+		default:
+			durable = append(durable, string(n.ID))
+		}
+	}
+	return append(forgetful, durable...)
+}
+
+// crashServer tries the crashes of one server.
+func (s *search) crashServer() {
+	grantors := s.grantors()
+	if len(grantors) == 0 {
+		return
+	}
+	node, quorum := grantors[0], max(s.calm.holder.quorum, 1)
+	if quorum >= len(grantors) {
+		s.restarts(node, recipe{})
+		if len(s.servers(trace.RoleReplica)) > 0 {
+			s.failovers(node)
+		}
+		return
+	}
+	s.try(recipe{faults: []run.Action{s.on(trace.Hold, crash(node, s.briefDowntime()))}})
+	before := s.worst.severity()
+	s.restarts(node, recipe{
+		faults:    []run.Action{cut([]string{string(s.holder.ID)}, grantors[quorum:]), s.on(trace.Hold, heal)},
+		lateWrite: s.holder.Lock.NodeTimeout,
+	})
+	if s.worst.severity() > before {
+		s.row.BareMajority = quorum
+	}
+}
+
+func (d *duel) briefDowntime() trace.Duration {
+	return wholeMillis(min(100*trace.Millisecond, d.exposure()/4))
+}
+
+// restarts adds to a recipe the crashes after which a node is back in time for the rival.
+func (s *search) restarts(node string, r recipe) {
+	brief, held := s.briefDowntime(), s.calm.holder.held.Add(r.lateWrite)
+	try := func(fault func(arrival trace.Time) run.Action) {
+		r.timed = fault
+		s.try(r)
+	}
+	try(func(trace.Time) run.Action { return s.on(trace.Hold, crash(node, brief)) })
+	try(func(arrival trace.Time) run.Action {
+		return s.on(trace.Hold, crash(node, wholeMillis(arrival.Sub(held)-s.slack())))
+	})
+	try(func(arrival trace.Time) run.Action { return at(arrival.Add(-brief-s.slack()), crash(node, brief)) })
+}
+
+// failovers tries the crashes that lose a key or its renewal on the way to a replica.
+func (s *search) failovers(primary string) {
+	try := func(fault run.Action) { s.try(recipe{faults: []run.Action{fault}}) }
+	replication := &s.config.Replication
+	for _, downtime := range [...]trace.Duration{0, replication.DownAfter + trace.Second, s.holder.Lock.TTL} {
+		if downtime >= s.exposure() {
+			continue
+		}
+		try(s.on(trace.Hold, crash(primary, downtime)))
+		if renewals := s.calm.holder.renewals; len(renewals) > 0 {
+			try(at(renewals[0].Add(-trace.Millisecond), crash(primary, downtime)))
+			try(s.on(trace.Extend, crash(primary, downtime)))
+		}
+	}
+	if s.worst.damaged || !s.hasSentinels() {
+		return
+	}
+	down := s.try(recipe{faults: []run.Action{crash(primary, 0)}, lateStart: s.failoverTime()})
+	before := s.worst.severity()
+	s.raceFailover(down.promoted, func(end trace.Time) []run.Action { return []run.Action{crash(primary, trace.Duration(end))} })
+	s.row.DuringFailover = s.worst.severity() > before
+}
+
+// raceFailover ends a fault when it is too late to stop the promotion, and lets the holder acquire the
+// lock on the old primary before the sentinels name the new one.
+func (s *search) raceFailover(promotion trace.Time, faultsUntil func(trace.Time) []run.Action) {
+	if promotion == 0 {
+		s.incomplete = true
+		return
+	}
+	start := promotion.Add(-s.config.Network.Usual.Max)
+	s.try(recipe{faults: faultsUntil(start), lateStart: start.Sub(s.holder.Start)})
+}

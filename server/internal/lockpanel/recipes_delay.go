@@ -1,0 +1,90 @@
+package lockpanel
+
+import (
+	"cmp"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// maxBisections limits the runs that find one threshold.
+const maxBisections = 12
+
+// A delay is a pause or a stall at a fixed point of the holder's work.
+type delay struct {
+	recipe    func(length trace.Duration) recipe
+	remaining trace.Duration // of the lock's TTL at that point
+}
+
+// delays returns the worst points for a delay: after the holder's last check, and for a pause, just
+// before its last renewal.
+func (d *duel) delays(verb run.Verb) []delay {
+	calm, id := &d.calm.holder, string(d.holder.ID)
+	refreshed := append([]trace.Time{d.holder.Start}, calm.renewals...)
+	last, ttl := len(refreshed)-1, d.holder.Lock.TTL
+	delays := []delay{{func(length trace.Duration) recipe {
+		when := &run.Trigger{Kind: trace.Phase, Who: id, Phase: trace.PhaseWrite, Nth: 1}
+		return recipe{faults: []run.Action{{When: when, Verb: verb, Of: run.OfClient, Target: id, For: length}}, lateWrite: length}
+	}, ttl - calm.writing.Sub(refreshed[last])}}
+	if verb == run.Pause && last > 0 {
+		at := refreshed[last].Add(-trace.Millisecond)
+		delays = append(delays, delay{func(length trace.Duration) recipe {
+			fault := run.Action{At: at, Verb: verb, Of: run.OfClient, Target: id, For: length}
+			return recipe{faults: []run.Action{fault}, lateWrite: max(0, at.Add(length).Sub(calm.writing))}
+		}, ttl - at.Sub(refreshed[last-1])})
+	}
+	return delays
+}
+
+// longestDelay is twice the TTL, after any limited number of renewals.
+func (d *duel) longestDelay() trace.Duration {
+	o := &d.holder.Lock
+	lifetime := cmp.Or(o.TTL, o.Database.IdleTimeout, 30*trace.Second)
+	return min(2*lifetime+o.Watchdog*trace.Duration(max(o.MaxExtensions, 0)), run.TimeLimit/2)
+}
+
+// delayHolder finds the shortest pause or stall that damages the data.
+func (s *search) delayHolder(verb run.Verb) {
+	s.row.Length = s.longestDelay()
+	for _, d := range s.delays(verb) {
+		if length, o := s.threshold(d); o.damaged && length <= s.row.Length {
+			s.row.Length, s.worst = length, o
+		}
+	}
+	if verb == run.Stall {
+		s.row.Length += s.holder.Job.WriteAt
+	}
+}
+
+// threshold bisects the length of a delay to within 1%, and returns the damaged run at that edge, if
+// there is one. It starts on both sides of the lock's expiry, which usually settles it in two runs.
+func (s *search) threshold(d delay) (harmful trace.Duration, damaged outcome) {
+	var safe trace.Duration
+	probe := func(length trace.Duration) {
+		o := s.attack(d.recipe(length))
+		if s.record(o); o.damaged {
+			harmful, damaged = length, o
+		} else {
+			safe = length
+		}
+		s.row.Inexact = s.row.Inexact || !o.complete
+	}
+	expected := wholeMillis(max(d.remaining, 0) + s.lead() + s.slack())
+	renewsMeanwhile := s.row.Fault == Slow && s.holder.Lock.Watchdog > 0
+	if s.expires() && !renewsMeanwhile && expected < s.longestDelay() {
+		probe(expected)
+	}
+	if harmful == 0 {
+		probe(s.longestDelay())
+	} else {
+		probe(expected - expected/100)
+	}
+	for i := 0; i < maxBisections && harmful-safe > max(harmful/100, 2*trace.Millisecond); i++ {
+		probe(wholeMillis((safe + harmful) / 2))
+	}
+	return harmful, damaged
+}
+
+func wholeMillis(d trace.Duration) trace.Duration {
+	return max(d-d%trace.Millisecond, trace.Millisecond)
+}

@@ -1,0 +1,69 @@
+package lockpanel
+
+import (
+	"slices"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+var heal = run.Action{Verb: run.Heal, Heal: run.HealAll}
+
+func cut(groups ...[]string) run.Action { return run.Action{Verb: run.Partition, Cut: groups} }
+
+// isolate cuts some machines from all other clients and servers. Everybody still reaches the resource.
+func (d *duel) isolate(side ...string) run.Action {
+	var rest []string
+	for _, c := range d.config.Clients {
+		rest = append(rest, string(c.ID))
+	}
+	rest = slices.DeleteFunc(append(rest, d.servers()...), func(name string) bool { return slices.Contains(side, name) })
+	return cut(side, rest)
+}
+
+// splitNetwork tries the partitions of the machines into two sides.
+func (s *search) splitNetwork() {
+	holder, grantors := []string{string(s.holder.ID)}, s.grantors()
+	if len(grantors) == 0 {
+		return
+	}
+	s.try(recipe{faults: []run.Action{s.on(trace.Hold, cut(holder, s.servers()))}})
+	switch quorum := max(s.calm.holder.quorum, 1); {
+	case s.hasSentinels():
+		side := append(holder, grantors[0], s.servers(trace.RoleSentinel)[0])
+		s.splitBrain(side)
+		replicas, before := s.servers(trace.RoleReplica), s.worst.severity()
+		if needed := s.replicasNeeded(); needed > 0 && needed < len(replicas) {
+			s.splitBrain(slices.Concat(side, replicas[:needed]))
+			s.row.KeptReplica = s.worst.severity() > before
+		}
+	case len(s.servers(trace.RoleReplica)) > 0:
+		s.try(recipe{faults: []run.Action{s.on(trace.Hold, s.isolate(append(holder, grantors[0])...))}})
+	case 2*quorum <= len(grantors):
+		s.try(recipe{faults: []run.Action{s.isolate(append(holder, grantors[:quorum]...)...)}})
+	}
+}
+
+// replicasNeeded is the number of replicas without which a primary grants no lock.
+func (d *duel) replicasNeeded() int {
+	return max(d.holder.Lock.Wait.Replicas, d.config.Replication.MinReplicasToWrite)
+}
+
+// splitBrain leaves the holder on the old primary's side while the other side promotes a replica.
+func (s *search) splitBrain(side []string) {
+	split := s.isolate(side...)
+	promotion := s.try(recipe{faults: []run.Action{split}, lateStart: max(0, s.failoverTime()-s.exposure())}).promoted
+	if s.worst.damaged || promotion > 0 && s.replicasNeeded() == 0 {
+		return
+	}
+	// The new primary needs replicas too, and may get them only when the network heals.
+	until := func(end trace.Time) []run.Action { return []run.Action{split, at(end, heal)} }
+	starts := []trace.Time{promotion.Add(-s.lead())}
+	if maxLag := s.config.Replication.MinReplicasMaxLag; maxLag > 0 && trace.Time(maxLag) < promotion {
+		starts = append(starts, trace.Time(maxLag-s.lead()))
+	}
+	for _, start := range starts {
+		s.try(recipe{faults: until(promotion), lateStart: max(start, 0).Sub(s.holder.Start)})
+	}
+	s.raceFailover(promotion, until)
+}

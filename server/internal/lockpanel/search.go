@@ -1,0 +1,77 @@
+package lockpanel
+
+// A search tries the recipes of one row until one damages the data.
+type search struct {
+	*duel
+	row Row
+
+	worst      outcome
+	contested  bool // a rival asked for the held lock in some run
+	incomplete bool
+}
+
+func (o *outcome) severity() int {
+	switch {
+	case o.damaged:
+		return 4
+	case o.rejected:
+		return 3
+	case o.overlap:
+		return 2
+	case o.run != nil:
+		return 1
+	}
+	return 0
+}
+
+// try plays a recipe, unless the row is already known to break.
+func (s *search) try(r recipe) outcome {
+	if s.worst.damaged {
+		return outcome{}
+	}
+	o := s.attack(r)
+	s.record(o)
+	return o
+}
+
+func (s *search) record(o outcome) {
+	s.contested = s.contested || o.contested()
+	s.incomplete = s.incomplete || !o.complete
+	if o.severity() > s.worst.severity() {
+		s.worst = o
+	}
+}
+
+// conclude returns the row that the runs so far support.
+func (s *search) conclude() Row {
+	row := s.row
+	row.Run = s.worst.run
+	switch {
+	case s.worst.damaged:
+		row.State, row.Reason = Breaks, s.cause()
+	case s.incomplete:
+		row.State, row.Reason, row.Run = Unchecked, reasonLimit, nil
+	case s.worst.rejected:
+		row.State, row.Reason = Fenced, s.cause()
+	case s.worst.overlap:
+		row.State, row.Reason = Unchecked, reasonOverlap
+	case !s.contested || !s.covered():
+		row.State, row.Reason, row.Run = Unchecked, reasonNoRival, nil
+	default:
+		row.State = Survived
+	}
+	return row
+}
+
+// cause returns how the rival came by the lock in the worst run, or "" if the run does not show it.
+func (s *search) cause() string {
+	switch o := &s.worst; {
+	case o.expired > 0:
+		return reasonExpired
+	case o.promoted > 0:
+		return either(s.row.Fault == Split, reasonTwoPrimaries, reasonFailover)
+	case s.row.Fault == Crash && s.usesRedis() && !s.fsyncs():
+		return reasonEmptyRestart
+	}
+	return ""
+}

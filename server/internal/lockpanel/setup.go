@@ -1,0 +1,133 @@
+// Package lockpanel computes the playground's panel: the fields that describe a lock, and the rows
+// that say what breaks it. README.md describes the method.
+package lockpanel
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/sim/strictyaml"
+	"lockstep/sim/trace"
+	"lockstep/sim/world"
+)
+
+// Setup is a lock as the panel describes it.
+type Setup struct {
+	Run run.Run // for free play
+
+	scenario *scenario.Scenario
+	config   *world.Config // with the rows' assumptions; nil if the run has no built-in lock
+}
+
+func (s *Setup) clone() *Setup {
+	c := *s
+	c.Run.Params = slices.Clone(s.Run.Params)
+	return &c
+}
+
+// compile brings the config up to date with the parameters.
+func (s *Setup) compile() error {
+	config, err := s.scenario.Compile(s.withAssumptions().Run.Params)
+	if err == nil {
+		s.config = config
+	}
+	return err
+}
+
+// within reports whether a parameter's path is parent, or lies below it.
+func within(path, parent string) bool { return strings.HasPrefix(path+".", parent+".") }
+
+// unset removes the parameters at and below a path.
+func (s *Setup) unset(path string) {
+	s.Run.Params = slices.DeleteFunc(s.Run.Params, func(p run.Param) bool { return within(p.Name, path) })
+}
+
+func (s *Setup) set(path, value string) {
+	s.unset(path)
+	s.Run.Params = append(s.Run.Params, run.Param{Name: path, Value: value})
+}
+
+// overrides reports whether a parameter decides the value at a path.
+func (s *Setup) overrides(path string) bool {
+	return slices.ContainsFunc(s.Run.Params, func(p run.Param) bool { return within(path, p.Name) })
+}
+
+func (s *Setup) has(path, value string) bool {
+	return slices.Contains(s.Run.Params, run.Param{Name: path, Value: value})
+}
+
+// clientSources returns the YAML of each client, with the parameters applied. They have compiled, so
+// none of these steps can fail.
+func (s *Setup) clientSources() (sources []strictyaml.Value) {
+	tree := s.scenario.Tree()
+	for _, p := range s.Run.Params {
+		if within(p.Name, "clients") {
+			value, _ := strictyaml.ParseGiven(p.Name, p.Value)
+			tree, _ = tree.Set(p.Name, value)
+		}
+	}
+	clients, _ := tree.Get("clients")
+	clients.Each("", func(client strictyaml.Value) error {
+		sources = append(sources, client)
+		return nil
+	})
+	return sources
+}
+
+func hasKey(client strictyaml.Value, section, key string) bool {
+	values, _ := client.Get(section)
+	_, ok := values.Get(key)
+	return ok
+}
+
+func clientPath(id trace.ClientID, key string) string { return "clients." + string(id) + "." + key }
+
+// setLock sets a lock option of every client, including those that have their own value.
+func (s *Setup) setLock(option, value string) {
+	s.set("lock."+option, value)
+	for i, source := range s.clientSources() {
+		if hasKey(source, "lock", option) {
+			s.set(clientPath(s.config.Clients[i].ID, "lock."+option), value)
+		}
+	}
+}
+
+// servers returns the names of the servers that have one of the roles, or of all if none is given.
+func (s *Setup) servers(roles ...string) (names []string) {
+	for _, n := range s.config.Nodes {
+		if len(roles) == 0 || slices.Contains(roles, n.Role) {
+			names = append(names, string(n.ID))
+		}
+	}
+	return names
+}
+
+func isRedis(n world.Node) bool {
+	return n.Role == trace.RoleMaster || n.Role == trace.RolePrimary || n.Role == trace.RoleReplica
+}
+
+func (s *Setup) usesRedis() bool { return len(s.first().Lock.Nodes) > 0 && isRedis(s.config.Nodes[0]) }
+
+// replicated reports whether the lock is stored on one primary with replicas.
+func (s *Setup) replicated() bool { return s.usesRedis() && len(s.servers(trace.RolePrimary)) == 1 }
+
+// first returns the client whose values the fields show.
+func (s *Setup) first() *world.Client { return &s.config.Clients[0] }
+
+// clusterPath returns the path of a key of the cluster, which depends on its form.
+func (s *Setup) clusterPath(key string) string {
+	cluster, _ := s.scenario.Tree().Get("cluster")
+	for _, p := range s.Run.Params {
+		if p.Name == "cluster" {
+			cluster, _ = strictyaml.ParseGiven(p.Name, p.Value)
+		}
+	}
+	for _, form := range [...]string{"single", "replicated"} {
+		if _, ok := cluster.Get(form); ok {
+			return "cluster." + form + "." + key
+		}
+	}
+	return "cluster." + key
+}

@@ -1,0 +1,118 @@
+package site
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/internal/testing/coursetest"
+	"lockstep/server/internal/ratelimit"
+	"lockstep/server/pace"
+	"lockstep/server/runs"
+	"lockstep/sim/trace"
+)
+
+// rowsServer serves only the rows, and counts their runs.
+type rowsServer struct {
+	*rowsAPI
+	pool   Runs
+	played int
+	onPlay func()
+}
+
+func useBuiltinScenarios(t *testing.T, c *Config) {
+	c.Library = coursetest.Library(t)
+	pool := runs.NewLibraryPool(1, 1<<20, c.Library)
+	t.Cleanup(func() { pool.Close(context.Background()) })
+	c.Runs = pool
+}
+
+func newRowsServer(t *testing.T) *rowsServer {
+	s := &rowsServer{onPlay: func() {}}
+	newSiteWith(t, func(c *Config) {
+		useBuiltinScenarios(t, c)
+		s.rowsAPI, s.pool = newRowsAPI(c), c.Runs
+	})
+	s.runs = s
+	return s
+}
+
+func (s *rowsServer) Trace(ctx context.Context, link string) (runs.Trace, error) {
+	s.played++
+	s.onPlay()
+	return s.pool.Trace(ctx, link)
+}
+
+func (s *rowsServer) request(ctx context.Context, path string) *httptest.ResponseRecorder {
+	w := httptest.NewRecorder()
+	s.serve(w, httptest.NewRequestWithContext(ctx, http.MethodGet, path, nil))
+	return w
+}
+
+func TestRowsLinkToTheirRuns(t *testing.T) {
+	var pool Runs
+	s, _ := newSiteWith(t, func(c *Config) {
+		useBuiltinScenarios(t, c)
+		pool = c.Runs
+	})
+	var typed, linked rowsReply
+	json.Unmarshal(get(s, "/en/rows?setup=redlock&ttl=30&work=2s&only=fields").Body.Bytes(), &typed)
+	w := get(s, "/en/rows?run="+typed.Run)
+	if json.Unmarshal(w.Body.Bytes(), &linked); len(typed.Rows) != 0 || len(linked.Rows) != 4 || linked.Run != typed.Run {
+		t.Fatalf("got %+v, and then %s", typed, w.Body)
+	}
+	pause := linked.Rows[0]
+	played, err := pool.Trace(t.Context(), pause.Run)
+	if err != nil || played.Events[len(played.Events)-1].Verdict != trace.VerdictBroken {
+		t.Errorf("the row's run is not damaged: %v", err)
+	}
+	if pause.Result != "Breaks from about 28\u00a0s" || len(pause.Remedies) != 1 || pause.Remedies[0] != (rowRemedy{"fencing", "Fencing"}) {
+		t.Errorf("got %+v", pause)
+	}
+}
+
+func TestRowsRefuseBadInputWithoutSimulating(t *testing.T) {
+	s := newRowsServer(t)
+	for path, want := range map[string]string{
+		"/zh/rows?ttl=soon":       `1.5 分钟。","field":"ttl"`,
+		"/ms/rows?work=2h":        `hingga 60 min`,
+		"/en/rows?setup=etcd":     `single, sentinel, redlock`,
+		"/en/rows?run=%21":        `link is damaged`,
+		"/en/rows?scenario=shopp": `shopp`,
+	} {
+		if w := s.request(t.Context(), path); w.Code != http.StatusBadRequest || !strings.Contains(w.Body.String(), want) || s.played > 0 {
+			t.Errorf("%s: got %d %s after %d runs", path, w.Code, w.Body, s.played)
+		}
+	}
+}
+
+func TestOnlyNewRowsCostRunsAndCountTowardTheLimit(t *testing.T) {
+	s := newRowsServer(t)
+	s.limiter = ratelimit.New(nil, "rows", pace.Rate{Each: time.Hour, Burst: 1})
+	s.request(t.Context(), "/en/rows")
+	s.played = 0
+	for path, want := range map[string]int{
+		"/zh/rows": http.StatusOK, "/en/rows?ttl=5&setup=sentinel": http.StatusOK, "/en/rows?ttl=6&only=fields": http.StatusOK,
+		"/en/rows?scenario=stampede": http.StatusOK, "/en/rows?ttl=6": http.StatusTooManyRequests,
+	} {
+		if w := s.request(t.Context(), path); w.Code != want || s.played > 0 {
+			t.Errorf("%s: got %d after %d runs, want %d after none", path, w.Code, s.played, want)
+		}
+	}
+}
+
+func TestCanceledRowsStopAndAreNotCached(t *testing.T) {
+	s := newRowsServer(t)
+	ctx, cancel := context.WithCancel(t.Context())
+	s.onPlay = cancel
+	if w := s.request(ctx, "/en/rows?setup=single"); w.Code == http.StatusOK || s.played != 1 {
+		t.Errorf("got %d after %d runs", w.Code, s.played)
+	}
+	if w := s.request(t.Context(), "/en/rows?setup=single"); !strings.Contains(w.Body.String(), "empty restart") {
+		t.Errorf("got %s", w.Body)
+	}
+}
