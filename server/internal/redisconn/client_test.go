@@ -253,6 +253,12 @@ func TestDurabilityWarnings(t *testing.T) {
 			if err != nil || len(got) != step.count || !strings.Contains(fmt.Sprint(got), step.want) {
 				t.Errorf("after %v: %q, %v", step.command, got, err)
 			}
+			for _, warning := range got {
+				isSafe := strings.Contains(warning, "CONFIG SET appendonly yes on the running Redis") && strings.Contains(warning, "starts empty")
+				if strings.Contains(warning, "append") && !isSafe {
+					t.Errorf("%q lets a host edit redis.conf and lose the data", warning)
+				}
+			}
 		}
 	})
 }
