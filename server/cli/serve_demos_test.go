@@ -10,7 +10,12 @@ import (
 // openLessonRoom returns the code of a new room and its owner's cookie.
 func (s *testServer) openLessonRoom(t *testing.T, slug string) (code, owner string) {
 	t.Helper()
-	r, err := http.NewRequest("POST", s.url+"en/room/open", strings.NewReader("lesson="+slug))
+	return s.openRoomWith(t, "lesson="+slug)
+}
+
+func (s *testServer) openRoomWith(t *testing.T, form string) (code, owner string) {
+	t.Helper()
+	r, err := http.NewRequest("POST", s.url+"en/room/open", strings.NewReader(form))
 	mustSucceed(t, err)
 	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	response, err := http.DefaultTransport.RoundTrip(r)

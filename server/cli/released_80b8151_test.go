@@ -1,0 +1,180 @@
+package cli
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"lockstep/web/phrase"
+)
+
+type ninthReleaseData struct {
+	SQLite, Redis taughtRooms
+	Saved         map[string]string `json:"browser storage"`
+	Scores        struct{ Open, Ended fields }
+	Strips        map[string]string // by card; x is a position with the bad outcome
+	Flags         string            // of teach
+}
+
+// taughtRooms are a talk that invites its viewers to a class, and a game that no longer does.
+type taughtRooms struct {
+	Class      struct{ Code, Cookie string }
+	Talk, Game votingRoom
+}
+
+func expectShape(t *testing.T, what string, want, got any) {
+	t.Helper()
+	if !keepsShape(want, got) {
+		t.Errorf("%s is %v, want %v", what, got, want)
+	}
+}
+
+func (held ninthReleaseData) checkRooms(t *testing.T, s *testServer, stored taughtRooms) {
+	talk, game := stored.Talk, stored.Game
+	expectShape(t, "the talk", talk.Frame, s.presenterState(t, talk.Code, talk.Cookie))
+	expectShape(t, "the invitation", fields{"title": "Morning bakers"}, postJSON[fields](t, s, 200, "/en/classwork/invitation", "", fields{"room": talk.Code}))
+	wantContains(t, classwork(t, s, 200, "join", fields{"room": talk.Code, "nickname": "Viewer"}).Token, stored.Class.Code)
+	classwork(t, s, 409, "join", fields{"room": game.Code, "nickname": "Uninvited"})
+
+	poll := fields{"answered": 3.0, "options": []any{fields{"move": "card 0"}, fields{"move": "card 1"}}}
+	expectShape(t, "the game", fields{"poll": poll}, s.presenterState(t, game.Code, game.Cookie)["room"])
+	if votes := s.expect(t, 200, "/en/room/"+game.Code+"/answers.csv", game.Cookie, ""); strings.Count(votes, "\n") != 1+8 {
+		t.Errorf("want eight votes:\n%s", votes)
+	}
+	score := func() (got fields) {
+		mustSucceed(t, json.Unmarshal([]byte(s.expect(t, 200, "/en/room/"+game.Code+"/score", game.Voter, "")), &got))
+		return got
+	}
+	expectShape(t, "the score", held.Scores.Open, score())
+	game.command(t, s, game.Cookie, `{"n":1,"do":"poll-end"}`)
+	expectShape(t, "the final score", held.Scores.Ended, score())
+}
+
+func (held ninthReleaseData) checkTalks(t *testing.T, s *testServer) {
+	code, owner := s.openRoomWith(t, "talk=morning")
+	expectShape(t, "a new room", held.Redis.Talk.Frame, s.presenterState(t, code, owner))
+	for _, want := range []struct{ lang, title, note string }{
+		{"en", "The morning shift", "Point at the key."}, {"ms", "Syif pagi", "Welcome the bakers."}, {"zh", "早班", "请看这个键。"},
+	} {
+		wantContains(t, s.get(t, want.lang+"/teach"), want.title)
+		wantContains(t, s.expect(t, 200, "/"+want.lang+"/room/"+code+"/drive", owner, ""), want.note)
+	}
+
+	code, owner = s.openRoomWith(t, "talk=break-the-shop")
+	if outlines := s.presenterState(t, code, owner)["own"].(fields)["outlines"].(fields); len(outlines) != 1 || outlines["bakery-rounds"] == nil {
+		t.Errorf("the replaced talk has the lessons %v", outlines)
+	}
+
+	code, owner = s.openRoomWith(t, "talk=week-3")
+	chosen := s.presenterState(t, code, owner)["room"].(fields)["screen"].(fields)["chosen"].(fields)
+	expectShape(t, "the choice", fields{"demo:failover": true, "~summary": false}, chosen)
+	for name, ticked := range chosen {
+		if key, _, _ := strings.Cut(name, "@"); ticked != slices.Contains([]string{"~title", "failover", "failover+1", "demo:failover"}, key) {
+			t.Errorf("%s is ticked: %v", name, ticked)
+		}
+	}
+}
+
+// checkLearners uses a browser that answered wrongly, and then correctly. It must follow checkRooms, in which Viewer joins.
+func (held ninthReleaseData) checkLearners(t *testing.T, s *testServer) {
+	class := held.SQLite.Class
+	held.Saved["lockstep.lesson.bakery-rounds.challenge.pause-it"] = "yes"
+	held.Saved["lockstep.lesson.check-up.challenge.write-module"] = "yes"
+	token := classwork(t, s, 200, "join", fields{"code": class.Code, "nickname": "Late"}).Token
+	classwork(t, s, 200, "report", fields{"token": token, "saved": held.Saved})
+	const answered, right = "lesson bakery answered (self-reported)", "lesson bakery right first time (self-reported)"
+	rows := map[string]map[string]string{
+		"Viewer":  nil,
+		"Learner": {answered: "1", right: "0"},
+		"Late":    {answered: "1", right: "0", "round bakery-rounds/pause-it": "self-reported", "exercise check-up/write-module": "self-reported"},
+	}
+	_, key, _ := strings.Cut(class.Cookie, "=")
+	releasedClass{Code: class.Code, Key: key, CSV: rows}.expectRows(t, s, rows)
+
+	var sync struct{ Token string }
+	var profile progressEntries
+	mustSucceed(t, json.Unmarshal([]byte(held.Saved["lockstep.progress.sync"]), &sync))
+	mustSucceed(t, json.Unmarshal([]byte(held.Saved["lockstep.progress.entries"]), &profile.Entries))
+	checkSyncedProfile(t, s, sync.Token, profile)
+}
+
+func (held ninthReleaseData) checkLessons(t *testing.T, s *testServer) {
+	chartStep := fmt.Sprintf(`(?s)<li[^>]*"%.0f".*?</li>`, held.SQLite.Talk.Frame["room"].(fields)["head"].(fields)["t"])
+	wantContains(t, regexp.MustCompile(chartStep).FindString(s.get(t, "en/lesson/bakery")), "during the tea break")
+	for card, marks := range held.Strips {
+		var strip struct{ Positions []struct{ Said string } }
+		mustSucceed(t, json.Unmarshal([]byte(s.get(t, "en/strips/bakery-rounds/pick-a-card/"+card+"/wide")), &strip))
+		if len(strip.Positions) != len(marks) {
+			t.Fatalf("the strip %s has %d positions, want %d", card, len(strip.Positions), len(marks))
+		}
+		for i, mark := range marks {
+			wantContains(t, strip.Positions[i].Said, map[rune]string{'x': "Loaf lost", '.': "Tray correct"}[mark])
+		}
+	}
+}
+
+func TestReleased80b8151Data(t *testing.T) {
+	t.Parallel()
+	held := releasedJSON[ninthReleaseData](t, ninthRelease+"held.json")
+	s := serveReleasedSQLite(t, ninthRelease, "roster", "profile")
+	for _, row := range releasedTable(t, ninthRelease+"routes.tsv")[1:] {
+		status, err := strconv.Atoi(row[1])
+		mustSucceed(t, err)
+		for _, lang := range phrase.Languages {
+			wantContains(t, s.expect(t, status, strings.ReplaceAll(row[0], "{lang}", lang), "", ""), row[2:]...)
+		}
+	}
+	held.checkRooms(t, s, held.SQLite)
+	held.checkLearners(t, s)
+	held.checkTalks(t, s)
+	held.checkLessons(t, s)
+}
+
+func TestReleased80b8151Commands(t *testing.T) {
+	t.Parallel()
+	mustRun(t, "lint", filepath.Join(releasedCopy(t, ninthRelease), "data"))
+	wantContains(t, mustRun(t, "--version"), "\nRedis format")
+	flags := regexp.MustCompile(`--[\w-]+`).FindAllString(mustRun(t, "teach", "--help"), -1)
+	for flag := range strings.FieldsSeq(releasedJSON[ninthReleaseData](t, ninthRelease+"held.json").Flags) {
+		if !slices.Contains(flags, flag) {
+			t.Errorf("lockstep teach --help no longer lists %s", flag)
+		}
+	}
+}
+
+func TestReleased80b8151FolderOfTeach(t *testing.T) {
+	needClient(t)
+	home := t.TempDir()
+	for _, name := range []string{"HOME", "XDG_CONFIG_HOME", "AppData", "PATH"} { // without Redis or a browser
+		t.Setenv(name, home)
+	}
+	t.Setenv("BROWSER", "")
+	config, err := os.UserConfigDir()
+	mustSucceed(t, err)
+	mustSucceed(t, os.CopyFS(filepath.Join(config, "lockstep"), os.DirFS(renewedData(t, ninthRelease, "roster"))))
+
+	ctx, cancel := context.WithCancel(t.Context())
+	terminal, stdout := io.Pipe()
+	go func() {
+		args := strings.Fields("teach --addr 127.0.0.1:0 --public-url http://laptop.test --room-silence 2562047h --room-keep 2562047h")
+		stdout.CloseWithError(execute(&environment{ctx: ctx, stdin: strings.NewReader(""), stdout: stdout, stderr: io.Discard}, args))
+	}()
+	defer io.Copy(io.Discard, terminal) // until the server has stopped
+	defer cancel()
+	printed, err := bufio.NewReader(terminal).ReadString('#') // of the ticket
+	mustSucceed(t, err)
+	wantContains(t, printed, "The address was http://127.0.0.1:21400/ last time")
+
+	s := testServer{url: regexp.MustCompile(`http://localhost:\d+/`).FindString(printed)}
+	stored := releasedJSON[ninthReleaseData](t, ninthRelease+"held.json").SQLite
+	wantContains(t, s.expect(t, 200, "/en/teach", stored.Talk.Cookie+"; "+stored.Class.Cookie, ""), stored.Talk.Code, "Morning bakers", "The morning shift")
+}
