@@ -110,7 +110,7 @@ func isTaken(host string, port int) bool {
 
 func (t *teaching) start(c *serveCommand, s *services, listener net.Listener) {
 	bound := listener.Addr().(*net.TCPAddr)
-	network := &laptop.Network{Scheme: "http", Port: uint16(bound.Port), Log: s.log}
+	network := &laptop.Network{Scheme: "http", Port: uint16(bound.Port), WSL: laptop.UnderWSL(), Log: s.log}
 	if s.options.tls != nil {
 		network.Scheme = "https"
 	}
@@ -137,6 +137,9 @@ func (t *teaching) announce(out io.Writer, data string, s *services) {
 		say("Port %d is in use, so it took %d. To choose a port, add --addr :PORT.", t.busyPort, t.Port)
 	}
 	switch url := t.URL(); {
+	case t.NeedsWSLSetup():
+		say("Under WSL, phones can reach %s only with mirrored networking. Otherwise, forward port %d from Windows and give that address with --public-url, "+
+			"or use the Windows binary, without live demos. See docs/teach-a-class.md.", url, t.Port)
 	case url != "":
 		say("Phones join at %s, and anyone on this network can reach it. If a phone cannot, allow port %d in your firewall.", url, t.Port)
 	case t.List == nil:

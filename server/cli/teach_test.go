@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 	"testing"
 
 	"lockstep/internal/testing/testenv"
+	"lockstep/server/internal/classroom/laptop"
 )
 
 func TestTeach(t *testing.T) {
@@ -79,6 +81,16 @@ func TestTeach(t *testing.T) {
 	mustSucceed(t, testenv.Receive(t, ended))
 	if strings.Contains(printed.String(), key[0].Value) {
 		t.Errorf("the key was printed:\n%s", &printed)
+	}
+}
+
+func TestTeachSaysWhatPhonesNeedUnderWSL(t *testing.T) {
+	list := func() []laptop.Address { return []laptop.Address{{IP: netip.MustParseAddr("172.20.0.2")}} }
+	for public, want := range map[string]string{"": "only with mirrored networking", "http://laptop.test/": "Phones join at http://laptop.test/"} {
+		var out strings.Builder
+		server := teaching{Laptop: laptop.New("key", &laptop.Network{WSL: true, List: list, Public: public})}
+		server.announce(&out, "", &services{storage: new(storage)})
+		wantContains(t, out.String(), want)
 	}
 }
 

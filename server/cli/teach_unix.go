@@ -3,7 +3,6 @@
 package cli
 
 import (
-	"cmp"
 	"os"
 	"os/exec"
 	"os/signal"
@@ -12,14 +11,20 @@ import (
 )
 
 // openBrowser shows a page in the user's browser. It may not return until the browser exits.
-func openBrowser(url string) error {
+func openBrowser(url string) (err error) {
 	opener := "xdg-open"
 	if runtime.GOOS == "darwin" {
 		opener = "open"
 	}
-	cmd := exec.Command(cmp.Or(os.Getenv("BROWSER"), opener), url)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // Ctrl-C must not close the browser
-	return cmd.Run()
+	// BROWSER can also hold arguments or a list, which xdg-open understands.
+	for _, program := range []string{os.Getenv("BROWSER"), opener} {
+		cmd := exec.Command(program, url)
+		cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // Ctrl-C must not close the browser
+		if err = cmd.Start(); err == nil {
+			return cmd.Wait()
+		}
+	}
+	return err
 }
 
 // allowBackgroundRead makes a background job's read of the terminal fail, instead of suspending the server.

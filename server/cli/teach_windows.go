@@ -10,7 +10,9 @@ import (
 // openBrowser shows a page in the user's browser. It may not return until the browser exits.
 func openBrowser(url string) error {
 	if browser := os.Getenv("BROWSER"); browser != "" {
-		return exec.Command(browser, url).Run()
+		if cmd := exec.Command(browser, url); cmd.Start() == nil {
+			return cmd.Wait()
+		}
 	}
 	return windows.ShellExecute(0, nil, windows.StringToUTF16Ptr(url), nil, nil, windows.SW_SHOWNORMAL)
 }

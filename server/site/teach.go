@@ -60,8 +60,9 @@ type openRoom struct {
 }
 
 type networkView struct {
-	URL, Former string // see [laptop.Network]
-	Options     []laptop.Option
+	URL, Former   string // see [laptop.Network]
+	Options       []laptop.Option
+	NeedsWSLSetup bool
 }
 
 // Short returns a URL as the projector shows it.
@@ -96,7 +97,7 @@ func (p *teachPage) serve(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	if p.isInstructor(r) {
-		x.Network = &networkView{URL: p.laptop.URL(), Former: p.laptop.Former(), Options: p.laptop.Options()}
+		x.Network = &networkView{URL: p.laptop.URL(), Former: p.laptop.Former(), Options: p.laptop.Options(), NeedsWSLSetup: p.laptop.NeedsWSLSetup()}
 	}
 	v := p.layout.view(lang, "teach")
 	v.Main, v.Teach, v.Title = "teach", x, v.Say("site.teach")+" · Lockstep"

@@ -150,6 +150,17 @@ func TestOnlyTheTicketsBrowserStartsDemos(t *testing.T) {
 	}
 }
 
+func TestPageSaysWhatPhonesNeedUnderWSL(t *testing.T) {
+	s := newLaptopSite(t, new(remote.Middleware))
+	key := s.redeem(t, s.laptop.NewTicket())
+	for _, wsl := range []bool{false, true} {
+		s.laptop.WSL = wsl
+		if shown := strings.Contains(readBody(t, s.send(instructor, "/en/teach", nil, key)), "#under-wsl"); shown != wsl {
+			t.Errorf("under WSL: %t; notice shown: %t", wsl, shown)
+		}
+	}
+}
+
 func TestOnlyTheTicketsBrowserChoosesTheAddress(t *testing.T) {
 	s := newLaptopSite(t, new(remote.Middleware))
 	room, owner := s.openRoom()

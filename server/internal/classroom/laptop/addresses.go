@@ -12,52 +12,66 @@ type Address struct {
 	IP        netip.Addr
 	Interface string
 	Tunnel    bool // the interface is point-to-point
+	Gateway   bool // the interface has a default gateway
 }
 
-// virtualInterfaces start the lowercase names that VPNs, containers and virtual machines use.
-var virtualInterfaces = []string{
-	"br-", "bridge", "cni", "docker", "flannel", "lxc", "lxd", "podman", "vbox", "veth", "virbr", "virtualbox", "vmnet", "vmware",
-	"openvpn", "ppp", "tailscale", "tap", "tun", "utun", "wg", "zerotier", "zt",
+// The prefixes of the lowercase names that VPNs use, and of those that containers and virtual machines use.
+var (
+	tunnelNames = []string{"openvpn", "ppp", "tailscale", "tap", "tun", "utun", "wg", "zerotier", "zt"}
+	bridgeNames = []string{"br-", "bridge", "cni", "docker", "flannel", "lxc", "lxd", "podman", "vbox", "veth", "virbr", "virtualbox", "vmnet", "vmware"}
+)
+
+func (a Address) isNamed(prefixes []string) bool {
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(strings.ToLower(a.Interface), prefix) })
 }
 
-// isVirtual reports whether phones in the same room are unlikely to reach the address.
-func (a Address) isVirtual() bool {
-	return a.Tunnel || slices.ContainsFunc(virtualInterfaces, func(prefix string) bool { return strings.HasPrefix(strings.ToLower(a.Interface), prefix) })
+func (a Address) isTunnel() bool { return a.Tunnel || a.isNamed(tunnelNames) }
+
+// likelihood is higher for an address that phones in the same room are more likely to reach. A
+// default gateway decides, and the name breaks a tie.
+func (a Address) likelihood() (points int) {
+	if a.isTunnel() {
+		return 0
+	}
+	if a.Gateway {
+		points += 2
+	}
+	if !a.isNamed(bridgeNames) {
+		points++
+	}
+	return points
 }
 
 // Addresses returns the addresses that other devices might reach, the most likely first. It
-// returns none if the system cannot list them.
+// returns none if the system cannot list them. It only reads the system's tables, and sends no packet.
 func Addresses() []Address {
-	var list []Address
 	interfaces, err := net.Interfaces()
 	if err != nil {
 		return rank(adapterAddresses())
 	}
-	for _, i := range interfaces {
-		if i.Flags&net.FlagRunning == 0 {
-			continue
-		}
-		addrs, _ := i.Addrs()
-		for _, a := range addrs {
-			if network, ok := a.(*net.IPNet); ok {
-				ip, _ := netip.AddrFromSlice(network.IP) // rank drops an invalid one
-				list = append(list, Address{ip.Unmap(), i.Name, i.Flags&net.FlagPointToPoint != 0})
-			}
-		}
-	}
+	list := addressesOf(interfaces, (*net.Interface).Addrs)
+	addRoutes(list)
 	return rank(list)
 }
 
-func rank(all []Address) []Address {
-	var physical, virtual []Address
-	for _, a := range all {
-		switch {
-		case !a.IP.Is4() || !a.IP.IsGlobalUnicast():
-		case a.isVirtual():
-			virtual = append(virtual, a)
-		default:
-			physical = append(physical, a)
+func addressesOf(interfaces []net.Interface, addrsOf func(*net.Interface) ([]net.Addr, error)) (list []Address) {
+	for _, i := range interfaces {
+		if i.Flags&net.FlagRunning == 0 || i.Flags&net.FlagLoopback != 0 { // WSL gives loopback a private address
+			continue
+		}
+		addrs, _ := addrsOf(&i)
+		for _, a := range addrs {
+			if network, ok := a.(*net.IPNet); ok {
+				ip, _ := netip.AddrFromSlice(network.IP) // rank drops an invalid one
+				list = append(list, Address{IP: ip.Unmap(), Interface: i.Name, Tunnel: i.Flags&net.FlagPointToPoint != 0})
+			}
 		}
 	}
-	return append(physical, virtual...)
+	return list
+}
+
+func rank(list []Address) []Address {
+	list = slices.DeleteFunc(list, func(a Address) bool { return !a.IP.Is4() || !a.IP.IsGlobalUnicast() })
+	slices.SortStableFunc(list, func(a, b Address) int { return b.likelihood() - a.likelihood() })
+	return list
 }

@@ -1,6 +1,7 @@
 package laptop
 
 import (
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
@@ -52,11 +53,52 @@ var (
 )
 
 func TestVirtualAddressesComeLast(t *testing.T) {
-	vpn, wsl := Address{netip.MustParseAddr("10.8.0.2"), "office", true}, at("172.20.0.1", "vEthernet (WSL)")
+	vpn, wsl := Address{IP: netip.MustParseAddr("10.8.0.2"), Interface: "office", Tunnel: true}, at("172.20.0.1", "vEthernet (WSL)")
 	got := rank([]Address{at("127.0.0.1", "lo"), docker, vpn, at("169.254.3.4", "en5"), wsl, at("2001:db8::1", "wlan0"), wifi, cable})
 	if want := []Address{wifi, cable, docker, vpn, wsl}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
+}
+
+func routed(a Address) Address {
+	a.Gateway = true
+	return a
+}
+
+func TestDefaultRouteComesFirstUnlessItIsATunnel(t *testing.T) {
+	vpn, external := routed(at("10.8.0.2", "tap0")), routed(at("192.168.1.21", "vEthernet (External)"))
+	got := rank([]Address{vpn, cable, external, routed(wifi)})
+	if want := []Address{routed(wifi), external, cable, vpn}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestLoopbackInterfaceIsNotListed(t *testing.T) {
+	ips := map[string]string{"lo": "10.255.255.254", "eth0": "10.1.2.3", "wlan0": "192.168.1.20"}
+	interfaces := []net.Interface{{Name: "lo", Flags: net.FlagRunning | net.FlagLoopback}, {Name: "eth0"}, {Name: "wlan0", Flags: net.FlagRunning}}
+	got := addressesOf(interfaces, func(i *net.Interface) ([]net.Addr, error) {
+		return []net.Addr{&net.IPNet{IP: net.ParseIP(ips[i.Name])}}, nil
+	})
+	if !slices.Equal(got, []Address{wifi}) {
+		t.Errorf("got %v, want only %v", got, wifi)
+	}
+}
+
+func TestChoiceIsRememberedAndAGuessIsNot(t *testing.T) {
+	file, hotspot := filepath.Join(t.TempDir(), "address.txt"), at("192.168.2.1", "bridge100")
+	start := func(want string, port uint16, addresses ...Address) *Network {
+		t.Helper()
+		n := &Network{Scheme: "http", Port: port, File: file, List: func() []Address { return addresses }}
+		if got := n.URL(); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+		return n
+	}
+	start("http://10.1.2.3:8080/", 8080, cable)
+	start("http://192.168.1.20:8080/", 8080, routed(wifi), cable, hotspot).Choose("http://192.168.2.1:8080/")
+	start("http://192.168.2.1:8080/", 8080, routed(wifi), hotspot)
+	start("http://192.168.1.20:8080/", 8080, routed(wifi))
+	start("http://192.168.2.1:8081/", 8081, routed(wifi), hotspot)
 }
 
 func TestNetworkFollowsTheComputer(t *testing.T) {

@@ -15,14 +15,15 @@ type Network struct {
 	Port   uint16
 	List   func() []Address // nil if the server listens only on loopback
 	Public string           // the root URL that --public-url gives, which overrides the others
-	File   string           // remembers the URL between starts; empty for none
+	File   string           // remembers the URL and, on a second line, the chosen address; empty for none
+	WSL    bool             // see [UnderWSL]
 	Log    *slog.Logger
 
 	mu       sync.Mutex
 	loaded   bool
 	previous string // the URL before this start
 	current  string
-	chosen   bool // the instructor chose current since this start
+	chosen   netip.Addr // the instructor's choice, which outlasts other networks and ports
 }
 
 // Option is a URL that the instructor can choose.
@@ -42,20 +43,22 @@ func (n *Network) Options() (list []Option) {
 	return list
 }
 
-// URL returns the root URL for phones, or "" without a network. It keeps the latest one for as long
-// as the computer has that address, unless that is a virtual one which nobody has chosen.
+// URL returns the root URL for phones, or "" without a network. It uses the chosen address whenever
+// the computer has it, and otherwise keeps the latest one until a more likely one appears.
 func (n *Network) URL() string {
 	options := n.Options()
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.load()
+	chosen := slices.IndexFunc(options, func(o Option) bool { return o.IP == n.chosen })
 	switch i := slices.IndexFunc(options, func(o Option) bool { return o.URL == n.current }); {
 	case n.Public != "":
 		n.use(n.Public)
 	case len(options) == 0:
 		return ""
-	case i < 0 || options[i].isVirtual() && !options[0].isVirtual() && !n.chosen:
-		n.chosen = false
+	case chosen >= 0:
+		n.use(options[chosen].URL)
+	case i < 0 || options[i].likelihood() < options[0].likelihood():
 		n.use(options[0].URL)
 	}
 	return n.current
@@ -63,16 +66,21 @@ func (n *Network) URL() string {
 
 // Choose sets the URL, and reports whether it is one of the options.
 func (n *Network) Choose(url string) bool {
-	if !slices.ContainsFunc(n.Options(), func(o Option) bool { return o.URL == url }) {
+	options := n.Options()
+	i := slices.IndexFunc(options, func(o Option) bool { return o.URL == url })
+	if i < 0 {
 		return false
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.load()
-	n.chosen = true
-	n.use(url)
+	n.chosen, n.current = options[i].IP, url
+	n.save()
 	return true
 }
+
+// NeedsWSLSetup reports whether phones reach the URL only if WSL has been set up for them.
+func (n *Network) NeedsWSLSetup() bool { return n.WSL && len(n.Options()) > 0 }
 
 // Former returns the URL that phones used before, if it is no longer the current one. Browsers
 // keep their memberships of classes per address.
@@ -89,19 +97,29 @@ func (n *Network) Former() string {
 func (n *Network) load() {
 	if !n.loaded {
 		text, _ := os.ReadFile(n.File) // the first start has no file
-		n.loaded, n.current = true, strings.TrimSpace(string(text))
+		url, chosen, _ := strings.Cut(strings.TrimSpace(string(text)), "\n")
+		n.chosen, _ = netip.ParseAddr(chosen) // invalid if there is no choice
+		n.loaded, n.current = true, strings.TrimSpace(url)
 		n.previous = n.current
 	}
 }
 
 func (n *Network) use(url string) {
-	if url == n.current {
+	if url != n.current {
+		n.current = url
+		n.save()
+	}
+}
+
+func (n *Network) save() {
+	if n.File == "" {
 		return
 	}
-	if n.current = url; n.File == "" {
-		return
+	text := n.current + "\n"
+	if n.chosen.IsValid() {
+		text += n.chosen.String() + "\n"
 	}
-	if err := os.WriteFile(n.File, []byte(url+"\n"), 0o644); err != nil {
+	if err := os.WriteFile(n.File, []byte(text), 0o644); err != nil {
 		n.Log.Warn("cannot remember the address for the next start", "err", err)
 	}
 }
