@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
+import { connect, createServer } from "node:net";
 import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createClient } from "redis";
@@ -11,6 +12,25 @@ const [source] = (await readFile("exercises/module/solution.mjs", "utf8")).split
 const { withLock } = await import(`data:text/javascript,${encodeURIComponent(source)}`);
 const redis = await createClient({ url: process.env.REDIS_URL }).connect();
 after(() => redis.destroy());
+
+// Returns a client behind a proxy, whose link can drop requests or delay replies.
+async function proxied(t) {
+  const link = { silent: false, delay: 0 };
+  const { hostname, port } = new URL(process.env.REDIS_URL);
+  const proxy = createServer((near) => {
+    const far = connect(port, hostname).on("error", () => {});
+    near.on("error", () => {}).on("close", () => far.destroy());
+    near.on("data", (data) => link.silent || far.write(data));
+    far.on("data", (data) => setTimeout(() => near.write(data), link.delay));
+  }).listen(0, "127.0.0.1");
+  await once(proxy, "listening");
+  const client = await createClient({ url: `redis://127.0.0.1:${proxy.address().port}` }).connect();
+  t.after(() => {
+    client.destroy();
+    proxy.close();
+  });
+  return { client, link };
+}
 
 const hour = { ttl: 3_600_000 };
 
@@ -40,11 +60,37 @@ test("a lost lock aborts the task, and the next holder's key is spared", async (
   assert.deepEqual([await redis.get("lock:{lost}"), await redis.ttl("lock:{lost}")], ["next", -1]);
 });
 
-test("a Redis that stops replying aborts the task", async () => {
-  await withLock(redis, "frozen", async ({ signal }) => {
-    await redis.clientPause(3000, "ALL");
+test("a Redis that stops replying aborts the task, and no call hangs", async (t) => {
+  const { client, link } = await proxied(t);
+  await assert.rejects(withLock(client, "frozen", async ({ signal }) => {
+    link.silent = true;
     await once(signal, "abort");
-  }, { ttl: 1000 });
+    signal.throwIfAborted();
+  }, { ttl: 1000 }), /lock lost/);
+  await assert.rejects(withLock(client, "silent", assert.fail, { wait: 1000 }), /timed out/);
+});
+
+test("a late grant starts no task, and leaves no key", async (t) => {
+  const { client, link } = await proxied(t);
+  link.delay = 300;
+  await assert.rejects(withLock(client, "late", assert.fail, { ttl: 200 }), /lock lost|timed out/);
+  link.delay = 1500;
+  await assert.rejects(withLock(client, "late", assert.fail, hour), /timed out/);
+  assert.deepEqual(await redis.mGet(["lock:{late}", "fence:{late}"]), [null, "2"]);
+});
+
+test("a lock outlives an overlapping call and a failed renewal", async () => {
+  let commands = 0;
+  const flaky = { eval: (script, args) => redis.eval(++commands === 2 ? "error('failed')" : script, args) };
+  const [, { aborted, left }] = await Promise.all([
+    withLock(redis, "first", () => sleep(100)),
+    withLock(flaky, "second", async ({ signal }) => {
+      await sleep(3500);
+      return { aborted: signal.aborted, left: await redis.pTTL("lock:{second}") };
+    }),
+  ]);
+  assert.equal(aborted, false);
+  assert.ok(left > 0 && left <= 3000, `the TTL is ${left} ms`);
 });
 
 test("a task that throws releases the lock", async () => {
@@ -57,4 +103,7 @@ test("the tokens repeat once Redis has lost the counter, as the file warns", asy
   const first = await next();
   await redis.flushDb();
   assert.equal(await next(), first);
+  assert.equal(await redis.ttl("fence:{repeat}"), -1);
+  await redis.set("fence:{repeat}", "201"); // the file's recovery
+  assert.equal(await next(), 202);
 });

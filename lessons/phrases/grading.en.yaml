@@ -12,3 +12,5 @@ check.stated-ttl.unit.fix: "PX and PEXPIRE take milliseconds, and EX and EXPIRE 
 check.stated-ttl.none.headline: "The key has no TTL"
 check.stated-ttl.none.story: "{command} wrote the key without a TTL."
 check.stated-ttl.none.fix: "Set the TTL of {want} in the same command."
+editor.problem.not-standalone: "The module imports “lockstep”"
+editor.problem.not-standalone.advice: "The module must also run outside Lockstep. Keep the starter’s “// End of” line, and import “lockstep” only below it."

@@ -11,3 +11,5 @@ check.stated-ttl.unit.fix: "PX dan PEXPIRE menggunakan milisaat, manakala EX dan
 check.stated-ttl.none.headline: "Key tiada TTL"
 check.stated-ttl.none.story: "{command} menulis key tanpa TTL."
 check.stated-ttl.none.fix: "Tetapkan TTL {want} dalam perintah yang sama."
+editor.problem.not-standalone: "Modul ini mengimport “lockstep”"
+editor.problem.not-standalone.advice: "Modul ini mesti boleh berjalan di luar Lockstep juga. Kekalkan baris “// End of” daripada kod permulaan, dan import “lockstep” di bawahnya sahaja."

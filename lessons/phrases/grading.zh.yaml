@@ -11,3 +11,5 @@ check.stated-ttl.unit.fix: "PX 和 PEXPIRE 的单位是毫秒，EX 和 EXPIRE �
 check.stated-ttl.none.headline: "键没有过期时间"
 check.stated-ttl.none.story: "{command} 写入键时没有设置过期时间。"
 check.stated-ttl.none.fix: "请在同一条命令中把过期时间设为 {want}。"
+editor.problem.not-standalone: "模块导入了“lockstep”"
+editor.problem.not-standalone.advice: "这个模块还要在 Lockstep 之外运行。请保留初始代码中的“// End of”一行，只在它下方导入“lockstep”。"

@@ -3,12 +3,15 @@ package lesson
 import (
 	"errors"
 	"html/template"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 
 	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/checking/faultsweep"
 	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/course/modulecall"
 	"lockstep/sim/goal"
 	"lockstep/sim/run"
 	"lockstep/sim/run/runjson"
@@ -49,6 +52,8 @@ type Check struct {
 	MayThrow []string       // clients whose uncaught exception is not a failure in itself
 
 	Sweep *faultsweep.Sweep // faults under each of which the goal must also be met; nil for none
+
+	Caller *modulecall.Caller // calls the learner's module; nil to run the program as it is
 }
 
 func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
@@ -96,6 +101,7 @@ func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 	if len(x.Checks) == 0 {
 		return nil, checks.Errorf("an exercise needs at least one check")
 	}
+	x.fillCallers()
 	return &blockNode{id: x.ID, part: x, html: exerciseHTML, structure: x.structure()}, nil
 }
 
@@ -136,6 +142,7 @@ func (c *compiler) readCheck(v strictyaml.Value, x *Exercise) (Check, error) {
 		"faults":    readActions(&check.Run.Actions),
 		"sweep":     func(v strictyaml.Value) error { sweep = v; return nil },
 		"may_throw": func(v strictyaml.Value) error { mayThrow = v; return nil },
+		"caller":    c.readCaller(&check.Caller, x),
 		"requires":  readRequirements(&check.Requires, x.Checks),
 		"ttl":       strictyaml.Into(&check.TTL, parseTTL),
 	}, "name")
@@ -216,6 +223,9 @@ func (x *Exercise) structure() string {
 		}
 		if len(check.MayThrow) > 0 {
 			parts = append(parts, "may_throw", check.MayThrow)
+		}
+		if check.Caller != nil {
+			parts = append(parts, "caller", slices.Sorted(maps.Keys(check.Caller.Errors)))
 		}
 		if check.Sweep != nil {
 			parts = append(parts, "sweep", *check.Sweep)

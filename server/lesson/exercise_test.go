@@ -102,6 +102,7 @@ func TestExerciseErrors(t *testing.T) {
 		{check, "{name: N, requires: [fail-closed]}, {name: M, requires: [fail-closed]}", "name each requirement once"},
 		{check, "{name: N, requires: [fail-closed], goal: holds(A)}", "cannot have goal"},
 		{check, "{name: N, requires: [fail-closed], params: {a: b}}", "cannot have params"},
+		{"holds(A)", "holds(A), caller: {file: a.mjs}", "a caller needs a module"},
 		{check, "{name: N, ttl: 0s}", "at least 1ms"},
 		{check, "{name: N, ttl: 5}", "5"},
 		{check, "{name: N, goal: holds(A), may_throw: [Z]}", `no client "Z"`},

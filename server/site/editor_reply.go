@@ -6,6 +6,7 @@ import (
 
 	"lockstep/server/internal/checking/lockcheck/output"
 	"lockstep/server/internal/course/grading"
+	"lockstep/server/internal/course/modulecall"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -74,7 +75,10 @@ type consoleLine struct {
 }
 
 func describeResult(library *scenario.Library, c phrase.Catalog, result *grading.Result) programReply {
-	reply := programReply{Source: result.Run.Program(), Run: describeRun(library, result), Problem: describeProblem(c, result.Problem)}
+	reply := programReply{Source: modulecall.Detach(result.Run.Program()), Run: describeRun(library, result), Problem: describeProblem(c, result.Problem)}
+	if p := reply.Problem; p != nil && modulecall.InCaller(result.Run.Program(), p.Line) {
+		p.Line = 0 // the editor does not show that code
+	}
 	if p := result.Problem; p != nil && p.Cause == trace.CauseSkippedWork {
 		reply.Problem.Advice = verdict.Advice(c, because.Pointers(result.Events))
 	}

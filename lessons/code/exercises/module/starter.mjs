@@ -1,16 +1,19 @@
-// A lock on one Redis server, for a connected node-redis client.
+// A lock on one Redis server, for a node-redis client.
 //
-// A holder can pause until its lock has expired, so the resource must
-// check the fencing tokens, and reject one that is lower than the last.
-// The tokens come from a counter in Redis, which can repeat after a
-// failover or a restart. If that would damage data, let the resource
-// issue the tokens, or use a version column.
+// A holder can pause past its TTL, so the resource must reject
+// a fencing token that is lower than the highest it has seen.
+//
+// The tokens come from a counter in Redis, and every name
+// leaves its fence: key there forever. They can repeat after a
+// failover or a restart. If Redis loses the counter, they start
+// again at 1, and the resource rejects new holders until you
+// set fence:{NAME} above its highest token. To avoid this, let
+// the resource issue the tokens, or use a version column.
 
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 
-// Every script gets the lock's key and the counter's key as KEYS, and
-// the owner's token and the TTL as ARGV.
+// KEYS: the lock and the counter. ARGV: the owner and the TTL.
 
 // TODO: return a new fencing token instead of 1.
 const ACQUIRE = `
@@ -23,55 +26,80 @@ return 0`;
 const RELEASE = `return redis.call("del", KEYS[1])`;
 
 /**
- * Runs task under the lock, or throws if it stays busy for wait ms.
+ * Runs task under the lock, or throws if it is still busy after
+ * wait ms. The task sends fence with each read and write, and
+ * stops once signal aborts.
  * @template T
  * @param {Pick<import("redis").RedisClientType, "eval">} redis
  * @param {string} name
- * @param {(lock: {fence: number, signal: AbortSignal}) => Promise<T>} task
- *   It sends fence with each read and write, and stops once signal aborts.
+ * @param {(lock: {fence: number, signal: AbortSignal}) =>
+ *   Promise<T>} task
  */
-export async function withLock(redis, name, task, { ttl = 3000, wait = 60_000 } = {}) {
+export async function withLock(
+  redis, name, task, { ttl = 3000, wait = 60_000 } = {},
+) {
   const keys = [`lock:{${name}}`, `fence:{${name}}`];
   const args = { keys, arguments: [randomUUID(), `${ttl}`] };
-
   const deadline = performance.now() + wait;
-  let fence;
-  while (!(fence = Number(await redis.eval(ACQUIRE, args)))) {
-    if (performance.now() >= deadline) throw new Error("lock is busy");
+
+  let fence, sent;
+  for (;;) {
+    sent = performance.now(); // the lease counts from here
+    fence = Number(await timed(redis.eval(ACQUIRE, args)));
+    if (fence) break;
+    if (sent >= deadline) throw new Error("lock is busy");
     await sleep(200 + Math.random() * 200);
+  }
+  if (performance.now() >= sent + ttl) {
+    throw new Error("lock expired before the reply came");
   }
 
   const lost = new AbortController();
-  // TODO: renew the lock while the task runs, and abort if it is lost.
+  // TODO: renew the lock while the task runs.
+  // TODO: abort if the key is lost or the lease expires.
   const result = await task({ fence, signal: lost.signal });
-  // TODO: also release if the task throws.
-  await redis.eval(RELEASE, args);
+  // TODO: release if the task throws, and survive an error.
+  await timed(redis.eval(RELEASE, args));
   return result;
 }
 
-// End of lock.mjs. The lines below call it for the checks.
-
-import { createClient } from "redis";
-import { enter, leave, read, wait, write } from "lockstep";
-
-const redis = createClient().on("error", console.error);
-await redis.connect();
-try {
-  await withLock(redis, "report", async ({ fence, signal }) => {
-    enter({ fence });
-    try {
-      await read();
-      await wait();
-      signal.throwIfAborted();
-      await write({ fence });
-    } finally {
-      leave();
-    }
+/**
+ * Rejects if Redis does not reply within a second.
+ * @param {Promise<unknown>} reply
+ */
+function timed(reply) {
+  return new Promise((resolve, reject) => {
+    const fail = () => reject(new Error("Redis timed out"));
+    const timer = setTimeout(fail, 1000);
+    reply.then(resolve, reject).then(() => clearTimeout(timer));
   });
-} catch (err) {
-  // A server outlives an error, and so would a forgotten timer or key.
-  await sleep(10_000);
-  throw err;
-} finally {
-  redis.destroy();
+}
+
+// End of lock.mjs. The checks call it with their own code,
+// like the code below. Edits from here on are ignored.
+{
+  const { createClient } = await import("redis");
+  const job = await import("lockstep");
+  const redis = createClient().on("error", console.error);
+  await redis.connect();
+  try {
+    await job.makeCalls(() =>
+      withLock(redis, "report", async ({ fence, signal }) => {
+        job.enter({ fence });
+        try {
+          await job.read();
+          await job.wait();
+          signal.throwIfAborted();
+          await job.write({ fence });
+        } finally {
+          job.leave();
+        }
+      }));
+  } catch (err) {
+    // A server outlives an error, as would a forgotten timer.
+    await job.sleep(10_000);
+    throw err;
+  } finally {
+    redis.destroy();
+  }
 }

@@ -89,10 +89,18 @@ func testLessons(t *testing.T, part testenv.Part) {
 				}
 				tested[part.ID] = true
 				testPositions(t, part)
+				for i := range part.Checks {
+					if !slices.ContainsFunc(submissions[part.ID], func(s submission) bool { return s.fails == i+1 }) {
+						t.Errorf("%s needs a wrong answer that fails check %d", part.ID, i+1)
+					}
+				}
 				table.Run(part.ID, func(t *testing.T) { testExercise(t, grader, play, part) })
 				table.Run(part.ID+" submissions", func(t *testing.T) { testSubmissions(t, grader, play, phrases, part) })
 				if part.ID == "write-acquire" {
 					table.Run("other goals", func(t *testing.T) { testOtherGoals(t, play, phrases, part) })
+				}
+				if part.ID == "write-module" {
+					table.Run(part.ID+" file", func(t *testing.T) { testModuleFile(t, grader, play, part) })
 				}
 				if overlaps[part.ID] != nil {
 					table.Run(part.ID+" overlaps", func(t *testing.T) { testOverlaps(t, play, phrases, part) })

@@ -44,16 +44,16 @@ func testSubmissions(t *testing.T, grader *grading.Grader, play grading.Player, 
 			t.Errorf("%s: the replay is about the invoice instead of the report", s.name)
 		}
 		if f := explainCheck(t, phrases, check, result); f != nil {
-			line := strings.TrimSpace(strings.Split(source, "\n")[max(f.Line, 1)-1])
+			line := strings.TrimSpace(strings.Split("(no line)\n"+source, "\n")[f.Line])
 			text := fmt.Sprintf("%s, check %d, at %s\n\t%d: %s\n\t%s\n\t%s\n\t%s\n", s.name, s.fails, words.Clocked(f.At), f.Line, line, f.Expected, f.Actual, f.Cause)
-			if s.blames != "" { // which limit stops an endless run depends on the machine
+			if s.blames != "" || check.Caller != nil { // which limit stops an endless run depends on the machine
 				report.WriteString(text)
 			}
 			if !strings.Contains(line, s.blames) || !strings.Contains(f.Actual+f.Cause, s.says) {
 				t.Errorf("want check %d to blame %q and say %q; got %s", s.fails, s.blames, s.says, text)
 			}
 		}
-		if !*padEach && i > 0 && !s.stored {
+		if check.Caller != nil || !*padEach && i > 0 && !s.stored { // a caller replaces the code that is padded
 			continue
 		}
 		for _, padded := range lockPaddings(t, source) {
@@ -110,10 +110,11 @@ func explainCheck(t *testing.T, phrases map[string]phrase.Catalog, check lesson.
 	if english == nil {
 		return nil
 	}
+	fromLesson := check.Caller != nil && english.Expected == "" // each translation of the lesson has its own text
 	for lang, c := range phrases {
 		f := feedback.OfCheck(c, check, result)
-		translated := lang == "en" || f.Expected != english.Expected && f.Actual != english.Actual && (f.Cause == "" || f.Cause != english.Cause)
-		if f.Actual == "" || f.Line == 0 || f.Line != english.Line || f.At != english.At || !translated ||
+		translated := lang == "en" || fromLesson || f.Expected != english.Expected && f.Actual != english.Actual && (f.Cause == "" || f.Cause != english.Cause)
+		if f.Actual == "" || f.Line == 0 && check.Caller == nil || f.Line != english.Line || f.At != english.At || !translated ||
 			unfilled.MatchString(strings.ReplaceAll(f.Expected+f.Actual+f.Cause, "{report}", "")) {
 			t.Errorf("%s, %s: %+v", g, lang, f)
 		}

@@ -34,6 +34,9 @@ func ProblemOf(e *run.ProgramError) *Problem {
 // Unfinished is the kind of problem where the simulation ended before the program did.
 const Unfinished = "unfinished"
 
+// NotStandalone is the kind of problem where a module that a learner would download imports Lockstep.
+const NotStandalone = "not-standalone"
+
 // Result is the outcome of one run of a program, or of one check.
 type Result struct {
 	Run     run.Run

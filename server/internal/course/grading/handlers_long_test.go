@@ -83,8 +83,13 @@ func testAnswers(t *testing.T, play grading.Player, phrases map[string]phrase.Ca
 		answers = append(answers, readAnswer(t, file))
 	}
 	isCorrect := func(a answerFile) bool { return a.fails == 0 }
-	if others := answers[1:]; !slices.ContainsFunc(others, isCorrect) || len(slices.DeleteFunc(slices.Clone(others), isCorrect)) == 0 {
-		t.Errorf("%s needs a second correct answer and at least one wrong one", folder)
+	if !slices.ContainsFunc(answers[1:], isCorrect) {
+		t.Errorf("%s needs a second correct answer", folder)
+	}
+	for i := range x.Checks {
+		if !slices.ContainsFunc(answers, func(a answerFile) bool { return a.fails == i+1 }) {
+			t.Errorf("%s needs a wrong answer that fails check %d", folder, i+1)
+		}
 	}
 	t.Run("starter", func(t *testing.T) {
 		if i, result := firstRejection(t, play, x, x.Starter, 0); i < 0 || result.Problem != nil {

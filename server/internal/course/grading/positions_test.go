@@ -15,6 +15,7 @@ var releasedChecks = map[string][]string{
 	"write-watchdog": {"works for 10 s", "crashes: its key expires", "loses the lock", "after a renewal", "nor changes"},
 	"write-redlock":  {"Two nodes are down", "reaches two nodes", "misses the quorum", "after the TTL"},
 	"write-using":    {"works for 8 s", "crashes", "cut off"},
+	"write-module":   {"works for 10 s", "before writing", "stops without writing", "after a renewal", "Acquiring", "renews", "releases", "tokens increase"},
 	"write-fencing":  {"take turns", "before writing", "right after acquiring", "fast clock", "despite delays"},
 }
 

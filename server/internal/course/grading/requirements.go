@@ -8,6 +8,7 @@ import (
 
 	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/course/modulecall"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -37,15 +38,19 @@ func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, 
 	var verdict *lockVerdict
 	swept := 0
 	for i, check := range checks {
+		if check.Caller != nil && !modulecall.Standalone(source) {
+			return []Result{{Run: WithProgram(check.Run, source), Problem: &Problem{Kind: NotStandalone}}}, nil
+		}
+		program := check.Caller.Attach(source)
 		var err error
 		if len(check.Requires) > 0 && verdict == nil {
-			if verdict, err = g.checkLock(ctx, checks, WithProgram(check.Run, source)); err != nil {
+			if verdict, err = g.checkLock(ctx, checks, WithProgram(check.Run, program)); err != nil {
 				return nil, err
 			}
 		}
 		if len(check.Requires) > 0 {
 			results = append(results, verdict.result(check.Requires))
-		} else if graded, err := grade(play, check, source, maxSweptRuns-swept); err != nil {
+		} else if graded, err := grade(play, check, program, maxSweptRuns-swept); err != nil {
 			return nil, err
 		} else {
 			results, swept = append(results, graded), swept+graded.Swept

@@ -56,9 +56,6 @@ const (
 	quorum      = "votes > clients.length / 2"
 	checkSignal = `if (signal.aborted) throw new Error("lock lost");`
 	using       = "await redlock.using(keys, 3000, charge);"
-
-	moduleTask    = "task({ fence, signal: lost.signal })"
-	moduleRelease = "redis.eval(RELEASE, args).catch(console.error)"
 )
 
 // withIORedis returns edits that also replace node-redis with ioredis.
@@ -120,6 +117,7 @@ var submissions = map[string][]submission{
 		stored("release-by-elapsed-time", 3, "redis.del", "deletes B’s lock"),
 		stored("release-by-remaining-ttl", 3, "redis.del", "deletes B’s lock"),
 		stored("release-get-then-expire", 3, "pExpire", "expired between GET"),
+		wrong("an error counts as OK", 5, "redis.set", "returns an error", setNX, setNX+".catch(() => true)"),
 	},
 	"write-watchdog": {
 		right("a loop that stops when the lock is lost", "const timer = setInterval(() => {\n  redis", "let held = true; (async () => { while (held) { await sleep(1000); if (0 === await redis", ".catch(console.error);", ".catch(console.error)) held = false;", "}, 1000);", "} })();", "clearInterval(timer)", "held = false"),
@@ -147,6 +145,9 @@ var submissions = map[string][]submission{
 		stored("watchdog-capped-too-low", 1, "RENEW", "nothing renewed it in time"),
 		stored("watchdog-get-then-expire", 5, "pExpire", "expired between GET"),
 		stored("watchdog-no-margin", 9, "redis.set", "nothing renewed it in time"),
+		wrong("no TTL until the first renewal", 2, "redis.set", "never expires", ", PX: 3000", ""),
+		wrong("a timer that only success clears", 7, "", "after the work throws", "} finally {\n  clearInterval(timer);", "  clearInterval(timer);\n} catch (err) {\n  console.error(err);"),
+		wrong("an error counts as OK", 8, "redis.set", "returns an error", "PX: 3000 })", "PX: 3000 }).catch(() => true)"),
 	},
 	"write-redlock": {
 		right("one node after another", "await Promise.all(\n    clients.map((client) =>", "[]; for (const client of clients) replies.push(await Promise.resolve("),
@@ -172,6 +173,8 @@ var submissions = map[string][]submission{
 		stored("redlock-no-ttl", 7, "client.set", "never expires"),
 		stored("redlock-no-validity-check", 4, "client.set", "how long acquiring took"),
 		stored("redlock-validity-from-first-try", 5, "client.set", "That is a quorum"),
+		wrong("a longer TTL", 8, "client.set", "instead of 5", "ttl = 5000", "ttl = 8000"),
+		wrong("a plain DEL", 9, "client.del", "deletes B’s lock", "await work();\n    await release();", "await work();\n    await Promise.allSettled(clients.map((client) => client.del(key)));"),
 	},
 	"write-mutex": {
 		right("a flag", "const lost = new AbortController();", "let lost = false;", "lost.abort(err)", "{ lost = true; }", "lost.signal.throwIfAborted();", `if (lost) throw new Error("lock lost");`),
@@ -182,6 +185,8 @@ var submissions = map[string][]submission{
 		wrong("a long TTL", 4, "mutex.acquire", "TTL to 15", "3000", "15000"),
 		wrong("ignoring the signal", 3, "write()", "still wrote", "lost.signal.throwIfAborted();", ""),
 		wrong("checking too early", 3, "write()", "still wrote", "lost.signal.throwIfAborted();", "", "await wait();", "lost.signal.throwIfAborted(); await wait();"),
+		wrong("a wait that ends before the key expires", 2, "mutex.acquire", "did not try again", "15_000", "9000"),
+		wrong("no release", 5, "mutex.acquire", "release", "await mutex.release();", "mutex.stopRefresh();"),
 	},
 	"write-using": {
 		right("an abort listener", "  enter();", `let lost = false; signal.addEventListener("abort", () => { lost = true; }); enter();`, checkSignal, "if (lost) return;"),
@@ -199,18 +204,11 @@ var submissions = map[string][]submission{
 		stored("using-gives-up-early", 2, "sleep", "did not try again"),
 		stored("using-ignores-signal", 3, "write()", "still wrote"),
 		stored("using-pings-instead", 3, "write()", "still wrote"),
+		wrong("checking halfway", 4, "enter()", "lost A’s key", checkSignal, "", "await wait();", "await sleep(3500);"+checkSignal+"await wait();"),
+		wrong("releasing before the charge ends", 6, "redlock.using", "before", using, "await redlock.using(keys, 3000, async (signal) => { charge(signal); });"),
+		wrong("charging after an error", 7, "", "works", "await sleep(1000);", "await charge({}); break;"),
 	},
-	"write-module": {
-		right("a renewal every third of the TTL", "ttl / 4", "ttl / 3"),
-		right("no deadline of its own", "if (start >= expiresAt) return abort();", ""),
-		wrong("a constant token", 8, "redis.eval", "token", `redis.call("incr", KEYS[2])`, "1"),
-		wrong("no renewal", 1, "redis.eval", "", "ttl / 4", "ttl * 4"),
-		wrong("no abort", 3, "enter(", "lost A’s key", `lost.abort(new Error("lock lost"))`, "{}"),
-		wrong("a plain DEL", 7, "redis.eval", "", "== ARGV[1] then\n  return redis.call(\"del\"", "then\n  return redis.call(\"del\""),
-		wrong("a timer that only success clears", 6, "setInterval", "after the work throws", "    clearInterval(timer);\n", "", moduleTask, moduleTask+".then(result => (clearInterval(timer), result))"),
-		wrong("a key that only success deletes", 7, "redis.eval", "exception", "    await "+moduleRelease+";\n", "", moduleTask, moduleTask+".then(async result => (await "+moduleRelease+", result))"),
-		wrong("a blind renewal", 6, "redis.eval", "", "== ARGV[1] then\n  return redis.call(\"pexpire\"", "then\n  return redis.call(\"pexpire\""),
-	},
+	"write-module": moduleSubmissions,
 	"write-fencing": {
 		right("SET and INCR in a transaction", evalAcquire, `await redis.multi().set(key, token, {NX: true, PX: 5000}).incr("fence").exec().then(([ok, n]) => ok && n)`),
 		right("EVALSHA", "redis.eval(ACQUIRE", "redis.evalSha(await redis.scriptLoad(ACQUIRE)"),
@@ -229,5 +227,8 @@ var submissions = map[string][]submission{
 		stored("fencing-counter-expires", 5, "ACQUIRE", "starts again"),
 		stored("fencing-incr-before-set", 5, "redis.incr", "separate steps"),
 		stored("fencing-rereads-counter", 5, "redis.get", "separate steps"),
+		wrong("a token that falls", 2, "work(", "token", "{ fence }", "{ fence: 100 - fence }"),
+		wrong("a longer TTL", 6, "ACQUIRE", "instead of 5", "5000", "7000"),
+		wrong("a plain DEL", 7, "redis.del", "deletes B’s lock", evalRelease, "await redis.del(key);"),
 	},
 }

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"lockstep/server/internal/course/grading"
+	"lockstep/server/internal/course/modulecall"
 	"lockstep/server/lesson"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -16,6 +17,29 @@ import (
 // OfCheck returns the feedback on a check's result, or nil if it passed or has no run that
 // shows why it did not.
 func OfCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *Feedback {
+	f := explainCheck(c, check, result)
+	if f == nil || check.Caller == nil {
+		return f
+	}
+	if result.Problem == nil {
+		f.Cause = verdict.Join(c, f.Cause, check.Caller.Advice)
+	}
+	if modulecall.InCaller(result.Run.Program(), f.Line) {
+		f.Line = 0 // the editor does not show that code
+	}
+	return f
+}
+
+func explainCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *Feedback {
+	for i := range result.Events {
+		if e := &result.Events[i]; e.Kind == trace.Failure && !result.Passed && check.Caller.Explain(e.Detail) != "" {
+			feedback := &Feedback{Actual: check.Caller.Explain(e.Detail), At: e.T}
+			if result.Injected != nil {
+				feedback.Cause = result.Injected.Describe(c)
+			}
+			return feedback
+		}
+	}
 	f := result.Finding
 	if f == nil {
 		if result.Passed || result.Unverified != nil {

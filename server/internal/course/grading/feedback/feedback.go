@@ -25,7 +25,7 @@ import (
 
 // Feedback explains a failed check. Its sentences may quote the program's keys and errors.
 type Feedback struct {
-	Expected string
+	Expected string // empty if only the check's name says it
 	Actual   string
 	Cause    string     // empty if the trace shows none
 	Line     int        // in the program's entry file; 0 if no line of it ran

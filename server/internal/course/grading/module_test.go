@@ -1,0 +1,96 @@
+package grading_test
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/server/internal/course/grading"
+	"lockstep/server/lesson"
+)
+
+const (
+	moduleTask    = "task({ fence, signal: lost.signal })"
+	moduleAcquire = "timed(redis.eval(ACQUIRE, args))"
+	moduleRelease = "timed(redis.eval(RELEASE, args)).catch(console.error)"
+	moduleRenew   = "renew().catch(console.error)"
+	moduleCounter = `return redis.call("incr", KEYS[2])`
+	moduleExpiry  = "expiry = setTimeout(abort, left)"
+	moduleStart   = "const ACQUIRE"
+	moduleSignal  = "const lost = new AbortController();"
+	moduleBusy    = `throw new Error("lock is busy")`
+	moduleRenewed = "startLease(sent);\n    else abort();"
+)
+
+// moduleSubmissions has a wrong answer for each claim in the names of the final exercise's checks.
+var moduleSubmissions = []submission{
+	right("a renewal every third of the TTL, which aborts on an error", "ttl / 4", "ttl / 3", moduleRenew, "renew().catch(abort)"),
+	stored("module-class-with-loop", 0, "", ""),
+	stored("module-released-draft", 0, "", ""),
+
+	wrong("no renewal", 1, "redis.eval", "", "ttl / 4", "ttl * 4"),
+	wrong("no waiting", 1, "", "did not try again", "wait = 60_000", "wait = 0"),
+	wrong("a task that gets no token", 1, "job.", "token", moduleTask, "task({ signal: lost.signal })"),
+	wrong("a token that falls", 2, "ACQUIRE", "token", moduleCounter, `return 100 - redis.call("incr", KEYS[2])`),
+	wrong("no abort", 3, "enter(", "lost A’s key", `lost.abort(new Error("lock lost"))`, "{}"),
+	wrong("a longer first TTL", 4, "ACQUIRE", "instead of 3", `"PX", ARGV[2]`, `"PX", 5000`),
+	wrong("EXPIRE in milliseconds", 4, "RENEW", "take seconds", "pexpire", "expire"),
+
+	wrong("no NX", 5, "ACQUIRE", "overwrites", `"NX", `, ""),
+	wrong("an error counts as a grant", 5, "ACQUIRE", "error", moduleAcquire, moduleAcquire+".catch(() => 1)"),
+	wrong("no TTL until the first renewal", 5, "ACQUIRE", "never expires", `, "PX", ARGV[2]`, ""),
+	wrong("one owner for the process", 5, "ACQUIRE", "token", "[randomUUID(),", "[owner,", moduleStart, "const owner = randomUUID();\n"+moduleStart),
+
+	wrong("a blind renewal", 6, "redis.eval", "", "== ARGV[1] then\n  return redis.call(\"pexpire\"", "then\n  return redis.call(\"pexpire\""),
+	wrong("a late renewal", 6, "redis.eval", "expire", "ttl / 4", "ttl + 100"),
+	wrong("a timer that only success clears", 6, "RENEW", "after the work throws", "    clearInterval(watchdog);\n", "", moduleTask, moduleTask+".then(result => (clearInterval(watchdog), result))"),
+
+	wrong("a plain DEL", 7, "redis.eval", "", "== ARGV[1] then\n  return redis.call(\"del\"", "then\n  return redis.call(\"del\""),
+	wrong("a task that is not awaited", 7, "RELEASE", "before", "await "+moduleTask, moduleTask),
+	wrong("a key that only failure deletes", 7, "redis.eval", "release", "    await "+moduleRelease+";\n", "", moduleTask, moduleTask+".catch(async err => { await "+moduleRelease+"; throw err; })"),
+	wrong("a key that only success deletes", 7, "redis.eval", "exception", "    await "+moduleRelease+";\n", "", moduleTask, moduleTask+".then(async result => (await "+moduleRelease+", result))"),
+
+	wrong("a constant token", 8, "redis.eval", "token", moduleCounter, "return 1"),
+	wrong("a token from a second command", 8, "redis.incr", "separate steps", moduleCounter, "return 1", "task({ fence,", "task({ fence: await redis.incr(keys[1]),"),
+	wrong("a token from the clock", 8, "fence", "clock", "task({ fence,", "task({ fence: Date.now(),"),
+	wrong("a counter that expires", 8, "ACQUIRE", "starts again", moduleCounter, `local n = redis.call("incr", KEYS[2]) redis.call("expire", KEYS[2], 3600) return n`),
+
+	wrong("one watchdog for the process", 9, "", "its own timers", "let watchdog, done", "let done", moduleStart, "let watchdog;\n"+moduleStart),
+	wrong("one key for every name", 9, "", "another name", "lock:{${name}}", "lock:{report}"),
+	wrong("a renewal whose refusal is ignored", 10, "", "returns 0", moduleRenewed, "startLease(sent);"),
+	wrong("one signal for the process", 10, "", "aborted too", moduleSignal, "", moduleStart, moduleSignal+"\n"+moduleStart),
+	wrong("a renewal without a catch", 11, "RENEW", "BUSY", moduleRenew, "renew()"),
+	wrong("an error that stops both timers", 11, "redis.eval", "both in the critical section", moduleRenew, "renew().catch(() => { clearInterval(watchdog); clearTimeout(expiry); })"),
+
+	wrong("no result", 12, "", "did not return it", "return await task", "await task"),
+	wrong("an error that is only logged", 12, "", "did not throw", moduleTask, moduleTask+".catch(console.error)"),
+	wrong("a release without a catch", 12, "", "did not return it", moduleRelease, "timed(redis.eval(RELEASE, args))"),
+
+	wrong("no deadline of its own", 13, "", "both in the critical section", moduleExpiry, "{}"),
+	wrong("a deadline only after a renewal", 13, "", "both in the critical section", "    startLease(sent);\n", ""),
+	wrong("a first lease that starts at the reply", 13, "", "after you sent", "    startLease(sent);", "    startLease(performance.now());"),
+	wrong("a lease that starts at the reply", 14, "", "both in the critical section", "(renewed) startLease(sent)", "(renewed) startLease(performance.now())"),
+	wrong("trusting a late grant", 15, "", "both in the critical section", moduleAcquire, "redis.eval(ACQUIRE, args)", "    startLease(sent);", "    startLease(performance.now());"),
+
+	wrong("a fixed TTL in the renewal", 16, "RENEW", "instead of", "KEYS[1], ARGV[2]", "KEYS[1], 3000"),
+	wrong("a fixed interval", 16, "ACQUIRE", "nothing renewed it", "ttl / 4", "1000"),
+	wrong("waiting forever", 16, "", "did not throw", moduleBusy, "{}"),
+	wrong("giving up in silence", 16, "", "did not throw", moduleBusy, "return"),
+}
+
+func testModuleFile(t *testing.T, grader *grading.Grader, play grading.Player, x *lesson.Exercise) {
+	const editorColumns = 64 // at 1366x768, with a scroll bar
+	for _, line := range strings.Split(x.Starter+x.Solution, "\n") {
+		if len(line) > editorColumns {
+			t.Errorf("the editor wraps %q", line)
+		}
+	}
+	grade := func(check int, edits ...string) grading.Result {
+		return must(grader.Grade(t.Context(), play, x.Checks[check-1:check], edited(t, x.Solution, edits)))[0]
+	}
+	if grade(4, "ttl = 3000", "ttl = 9000", "      }));", "      }, { ttl: 3000 }));").Passed {
+		t.Error("code outside the download made a check pass")
+	}
+	if p := grade(1, "// End of", "//").Problem; p == nil || p.Kind != grading.NotStandalone {
+		t.Errorf("a download that imports lockstep has the problem %+v", p)
+	}
+}

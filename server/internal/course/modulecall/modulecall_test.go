@@ -1,0 +1,24 @@
+package modulecall
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestAttachKeepsTheLearnersFile(t *testing.T) {
+	c := &Caller{Source: "theirs();\n"}
+	for _, source := range []string{
+		"f();", "f();\n// End of lock.mjs", "f();\n// End of lock.mjs.\n\n// why\nmine();\n", "f();\r\n// End of a.js\r\nmine();\r\n",
+	} {
+		program := c.Attach(source)
+		if !strings.HasPrefix(program, "f();") || strings.Contains(program, "\nmine") || !strings.HasSuffix(program, "\ntheirs();\n") {
+			t.Errorf("Attach(%q) = %q", source, program)
+		}
+		if Detach(program) != source || Detach(source) != source {
+			t.Errorf("%q comes back as %q", source, Detach(program))
+		}
+		if last := strings.Count(source, "\n") + 1; InCaller(program, last) || !InCaller(program, last+1) {
+			t.Errorf("the caller of %q must start after line %d", source, last)
+		}
+	}
+}
