@@ -1,3 +1,3 @@
-/** See web/static/bridge.js. */
-declare var lockstep: import("../../web/static/bridge.js").Host;
-declare var lockstepViewer: import("../../web/static/bridge.js").Viewer;
+/** See web/static/bridge/main.js. */
+declare var lockstep: import("../../web/static/bridge/main.js").Host;
+declare var lockstepViewer: import("../../web/static/bridge/main.js").Viewer;

@@ -59,7 +59,7 @@ func (l *Lesson) ControlHTML(s *Scene, base string, say phrase.Catalog) (templat
 	return template.HTML(b.String()), err
 }
 
-// controlHTML is operated by web/static/control.js. The inputs stay disabled until the
+// controlHTML is operated by web/static/control/main.js. The inputs stay disabled until the
 // results and the viewer have loaded.
 var controlHTML = template.Must(template.New("control").Parse(`<div class="scene-control" data-results="{{.Results}}" data-results-edition="{{.Edition}}"{{if .Predicted}} data-after="{{printf "%d" .After}}" hidden{{end}} role="group" aria-labelledby="{{.ID}}:invitation">
 {{- if .SliderLabel}}

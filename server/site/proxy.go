@@ -13,7 +13,7 @@ import (
 )
 
 // proxyAdvice explains the mistakes of a reverse proxy, on the page and in the log. Some are
-// visible only in the browser, so web/static/proxy.js reports them.
+// visible only in the browser, so web/static/proxy/main.js reports them.
 type proxyAdvice struct {
 	layout *pageLayout
 	log    *slog.Logger

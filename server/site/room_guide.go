@@ -18,7 +18,7 @@ type roomGuide struct {
 	Chart     string // the scales and names of its lanes or pile
 	Compare   *lesson.Comparison
 	Stops     []lesson.Stop
-	Telling   string       // the kind of caption; see FigureState in web/static/bridge.js
+	Telling   string       // the kind of caption; see web/lib/figure-types.d.ts
 	Waypoints []trace.Time // the times of its stops
 	ChartAt   trace.Time   // see lecture.Figure
 	Title     string       // the lesson's title

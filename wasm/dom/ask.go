@@ -7,7 +7,7 @@ import (
 	"lockstep/web/player"
 )
 
-// askState connects a figure with web/static/ask.js.
+// askState connects a figure with web/static/ask.
 type askState struct {
 	scene *course.Scene // nil outside lessons
 

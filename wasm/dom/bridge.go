@@ -2,7 +2,7 @@
 
 package dom
 
-// This file is the Go side of the contract with the page's scripts. web/static/bridge.js is
+// This file is the Go side of the contract with the page's scripts. web/static/bridge/main.js is
 // the other side, and documents every message, event and service: change both together.
 
 import (

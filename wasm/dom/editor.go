@@ -12,7 +12,7 @@ import (
 	"lockstep/web/running"
 )
 
-// editorState is the state last published for web/static/editor.js.
+// editorState is the state last published for web/static/editor/main.js.
 type editorState struct{ link, lines string }
 
 // notifyEditor publishes the shown run and the lines that its clients are executing, such as

@@ -139,11 +139,11 @@ func (p *page) Dial() {
 	address := "ws" + strings.TrimPrefix(p.host.root, "http") + "ws"
 	socket := js.Global().Get("WebSocket").New(address)
 	announcement := js.Global().Get("CustomEvent").New("lockstep-socket", map[string]any{"detail": socket})
-	js.Global().Call("dispatchEvent", announcement) // for web/static/proxy.js
+	js.Global().Call("dispatchEvent", announcement) // for web/static/proxy/main.js
 	p.useSocket(socket)
 }
 
-// adoptSocket takes over the socket of web/static/boot/38-first-run.js, and the events that it has received.
+// adoptSocket takes over the socket of web/static/boot/first-run.js, and the events that it has received.
 // It reports whether that socket is still usable.
 func (p *page) adoptSocket() bool {
 	const open = 1 // WebSocket.OPEN; the earlier state is CONNECTING

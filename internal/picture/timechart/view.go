@@ -52,7 +52,7 @@ func (v *View) Role(id string) string {
 	return v.Chart.frame.role(id)
 }
 
-// web/static/control.js mirrors gutter and rightEdge.
+// web/static/control/main.js mirrors gutter and rightEdge.
 const (
 	gutter     = 80 * px // for the names of the rows
 	axisHeight = 22 * px

@@ -6,9 +6,11 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"net/http/httptest"
-	"os"
+	"path/filepath"
 	"strings"
+	"sync"
 
+	"github.com/evanw/esbuild/pkg/api"
 	"github.com/grafana/sobek"
 
 	"lockstep/server/internal/progress"
@@ -94,15 +96,26 @@ func (s *server) newBrowser() *browser {
 	b := &browser{s.t, sobek.New()}
 	b.vm.Set("send", s.send)
 	b.vm.Set("randomByte", func() int { return s.random.IntN(256) })
-	const dir = "../../../web/static/progress/"
-	for _, file := range []string{dir + "10-entries.js", dir + "20-local.js", dir + "30-sync.js", "testdata/browser.js"} {
-		source, err := os.ReadFile(file)
-		check(s.t, err)
-		_, err = b.vm.RunScript(file, string(source))
-		check(s.t, err)
+	bundle := bundleBrowser()
+	if len(bundle.Errors) > 0 {
+		s.t.Fatalf("%s", api.FormatMessages(bundle.Errors, api.FormatMessagesOptions{}))
 	}
+	_, err := b.vm.RunScript("browser.js", string(bundle.OutputFiles[0].Contents))
+	check(s.t, err)
 	return b
 }
+
+// bundleBrowser bundles testdata/browser.js, which is also the host of the modules that it imports.
+var bundleBrowser = sync.OnceValue(func() api.BuildResult {
+	const entry = "testdata/browser.js"
+	replaceHost := api.Plugin{Name: "host", Setup: func(build api.PluginBuild) {
+		build.OnResolve(api.OnResolveOptions{Filter: `^\./host\.js$`}, func(api.OnResolveArgs) (api.OnResolveResult, error) {
+			path, err := filepath.Abs(entry)
+			return api.OnResolveResult{Path: path}, err
+		})
+	}}
+	return api.Build(api.BuildOptions{EntryPoints: []string{entry}, Bundle: true, Plugins: []api.Plugin{replaceHost}})
+})
 
 // run evaluates a script and awaits its result.
 func (b *browser) run(format string, args ...any) string {

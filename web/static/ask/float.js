@@ -1,5 +1,8 @@
 // Keeps Ask within reach once the header has scrolled away. The floating button takes the lowest
 // place at the window's edge where it covers no control.
+import { watchAttributes } from "../../lib/dom.js";
+import { onEvent } from "../../lib/events.js";
+import { attributeOf } from "../../lib/figure.js";
 
 const margin = 6; // pixels around the button
 const settleMillis = 120;
@@ -54,9 +57,10 @@ export function float(button, original) {
     timer = 0;
     placeSoon();
   }, { passive: true });
-  for (const type of ["resize", "click", "keyup", "toggle", "load", "lockstep-attempt"]) addEventListener(type, placeSoon, true);
+  for (const type of ["resize", "click", "keyup", "toggle", "load"]) addEventListener(type, placeSoon, true);
+  onEvent(window, "lockstep-attempt", placeSoon);
   // A figure that plays by itself replaces its buttons with a prediction.
-  new MutationObserver(placeSoon).observe(document.body, { subtree: true, attributeFilter: ["data-asking", "data-mode", "data-status", "data-poll"] });
+  watchAttributes(document.body, [attributeOf("asking"), attributeOf("mode"), "data-status", "data-poll"], placeSoon, { subtree: true });
   new ResizeObserver(placeSoon).observe(document.body);
   return place;
 }

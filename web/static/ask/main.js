@@ -1,5 +1,9 @@
 // The Ask panel. It reads and moves a figure's playhead through bridge.js, and announces every
 // question with the event "lockstep:ask".
+import { byId, create, setText, watchAttributes } from "../../lib/dom.js";
+import { emit, onEvent } from "../../lib/events.js";
+import { isLoaded, stateOf, watchState } from "../../lib/figure.js";
+import { localKeys, readLocal } from "../../lib/saved.js";
 import { float } from "./float.js";
 import { currentTask, isRepaired, readProse, readTask, sectionOf } from "./screen.js";
 
@@ -16,8 +20,8 @@ const base = new URL(text.base, location.href);
 /** @param {string} name */
 const part = (name) => /** @type {HTMLElement} */ (panel.querySelector(`#ask-${name}`));
 
-const toggle = /** @type {HTMLElement} */ (document.getElementById("ask-open"));
-const floating = /** @type {HTMLElement} */ (document.getElementById("ask-float"));
+const toggle = byId("ask-open");
+const floating = byId("ask-float");
 const placeFloating = float(floating, toggle);
 const input = /** @type {HTMLInputElement} */ (part("question"));
 const figures = [...document.querySelectorAll("figure.player[data-run]")];
@@ -34,18 +38,6 @@ let lastQuestion = "";
 let explainedFailure = "";
 /** @type {Element | undefined} The exercise or challenge whose hints are on display. */
 let hinted;
-
-/**
- * @template {keyof HTMLElementTagNameMap} Tag
- * @param {Tag} tag
- * @param {Partial<HTMLElementTagNameMap[Tag]>} properties
- * @param {...(Node | string)} children
- */
-function element(tag, properties, ...children) {
-  const created = Object.assign(document.createElement(tag), properties);
-  created.append(...children);
-  return created;
-}
 
 // ---- What the learner is looking at ----
 
@@ -102,14 +94,10 @@ const failureHeadline = () => readTask(currentTask()).check?.actual ?? (runFaile
 const nextHint = () => currentTask()?.querySelector("details:is([data-hint], .hint-asked, .hints, .hints *):not([open], [data-for][hidden] *)");
 
 function answeredQuestions() {
-  try {
-    return Object.keys(localStorage).flatMap((key) => {
-      const match = /^lockstep\.lesson\.(.+)\.answer\.([^.]+)$/.exec(key);
-      return match && localStorage.getItem(key) ? [`${match[1]}/${match[2]}`] : [];
-    });
-  } catch { // storage is disabled
-    return [];
-  }
+  return localKeys().flatMap((key) => {
+    const match = /^lockstep\.lesson\.(.+)\.answer\.([^.]+)$/.exec(key);
+    return match && readLocal(key) ? [`${match[1]}/${match[2]}`] : [];
+  });
 }
 
 // ---- Moving the picture ----
@@ -148,7 +136,7 @@ function seek(step, button) {
   button.ariaCurrent = "step";
   viewerOf(figure).send("select-event", figure, step.event);
   // The authored captions of a guided scene describe only its stops.
-  figure.querySelector(".guided .stops")?.append(element("li", { className: "ask-caption" }, step.text));
+  figure.querySelector(".guided .stops")?.append(create("li", { className: "ask-caption" }, step.text));
   revealPicture(figure);
 }
 
@@ -156,28 +144,28 @@ function seek(step, button) {
 
 /** @type {(step: Step, index: number, steps: Step[]) => HTMLElement} */
 function stepItem(step, index, steps) {
-  const button = element("button", { type: "button" }, element("small", { className: "num" }, step.time), " ", step.text);
-  if (step.source && step.source !== steps[index - 1]?.source) button.append(" ", element("code", {}, step.source));
+  const button = create("button", { type: "button" }, create("small", { className: "num" }, step.time), " ", step.text);
+  if (step.source && step.source !== steps[index - 1]?.source) button.append(" ", create("code", {}, step.source));
   button.onclick = () => seek(step, button);
-  return element("li", { className: step.fault ? "ask-fault" : "" }, button);
+  return create("li", { className: step.fault ? "ask-fault" : "" }, button);
 }
 
 /** @param {Hit} hit */
 function hitItem(hit) {
   const url = new URL(hit.url, base);
-  const link = element("a", { href: url.hash || url.pathname !== location.pathname ? url.href : "#lesson" }, hit.title);
-  return element("li", { lang: hit.lang }, link, element("small", {}, hit.source), element("p", {}, hit.excerpt));
+  const link = create("a", { href: url.hash || url.pathname !== location.pathname ? url.href : "#lesson" }, hit.title);
+  return create("li", { lang: hit.lang }, link, create("small", {}, hit.source), create("p", {}, hit.excerpt));
 }
 
 /** @param {Answer} answer */
 function show({ title, note, source, steps, hitsTitle, hits, screen, decisive }) {
-  part("status").replaceChildren(element("b", {}, title), source ? element("code", {}, source) : "", element("p", {}, note ?? ""));
-  const chain = steps ? element("ol", { className: "ask-steps" }, ...steps.map(stepItem)) : "";
+  part("status").replaceChildren(create("b", {}, title), source ? create("code", {}, source) : "", create("p", {}, note ?? ""));
+  const chain = steps ? create("ol", { className: "ask-steps" }, ...steps.map(stepItem)) : "";
   part("answer").replaceChildren(
-    steps && (hits || screen) ? element("details", {}, element("summary", {}, text.unfoldSteps), chain) : chain,
-    hitsTitle ? element("h3", {}, hitsTitle) : "",
-    hits ? element("ol", { className: "ask-hits" }, ...hits.map(hitItem)) : "",
-    screen ? element("details", { className: "ask-screen" }, element("summary", {}, text.screen), ...screen.map((line) => element("p", {}, line))) : "",
+    steps && (hits || screen) ? create("details", {}, create("summary", {}, text.unfoldSteps), chain) : chain,
+    hitsTitle ? create("h3", {}, hitsTitle) : "",
+    hits ? create("ol", { className: "ask-hits" }, ...hits.map(hitItem)) : "",
+    screen ? create("details", { className: "ask-screen" }, create("summary", {}, text.screen), ...screen.map((line) => create("p", {}, line))) : "",
   );
   // A model's reply about the screen matters more than the related sections.
   if (Boolean(screen) !== (part("slot").nextElementSibling === part("answer"))) part("slot")[screen ? "after" : "before"](part("answer"));
@@ -190,20 +178,11 @@ function offerHelp() {
   if (panel.hidden) return;
   const headline = failureHeadline();
   part("verdict").hidden = !headline || headline === explainedFailure;
-  label(part("verdict").lastElementChild, headline);
+  setText(part("verdict").lastElementChild, headline);
   const hint = nextHint();
   part("hint").hidden = !hint;
-  label(part("hint"), hint?.querySelector("summary")?.textContent ?? "");
+  setText(part("hint"), hint?.querySelector("summary")?.textContent ?? "");
   if (hinted !== currentTask()) part("hints").replaceChildren();
-}
-
-/**
- * Sets a button's text. Replacing equal text would swallow a click in progress.
- * @param {Element | null} el
- * @param {string} words
- */
-function label(el, words) {
-  if (el && el.textContent !== words) el.textContent = words;
 }
 
 /** Copies the next hint into the panel, and opens it on the page, where it then counts as seen. */
@@ -213,7 +192,7 @@ function showHint() {
   if (!hint || !original) return;
   const copy = document.importNode(original, true);
   original.querySelectorAll("a").forEach(({ href }, i) => { copy.querySelectorAll("a")[i].href = href; }); // a frame has another base URL
-  const card = element("div", { tabIndex: -1 }, element("b", {}, part("hint").textContent ?? ""), copy);
+  const card = create("div", { tabIndex: -1 }, create("b", {}, part("hint").textContent ?? ""), copy);
   hinted = currentTask();
   hint.setAttribute("open", "");
   part("hints").append(card);
@@ -223,7 +202,8 @@ function showHint() {
 
 /** Replaces a chain whose run has left the picture, because its steps would point elsewhere. */
 function dropStaleChain() {
-  const shown = ["data-shown", "data-variant", "data-run"].map((name) => explained?.figure.getAttribute(name)).find(Boolean);
+  const state = explained && stateOf(explained.figure);
+  const shown = state?.shown || state?.variant || state?.run;
   if (!shown || shown === explained?.run) return;
   explained = undefined;
   show({ title: text.stale });
@@ -256,14 +236,15 @@ async function ask(question, figure = question ? figureBeside(currentTask()) : p
   const report = question || aboutVerdict || onStage ? readTask(currentTask()) : {}; // in a lesson, "Why?" is about a scene
   // The learner has not chosen the event on screen if the run is playing, has stopped at its result, or replays a failed check.
   const stoppedByCheck = Boolean(onStage && report.check) && lastUsed !== figure;
-  aboutVerdict ||= stoppedByCheck || Boolean(failureHeadline() && figure?.matches("[data-mode=playing], [data-story=rests]"));
+  const { mode, story } = figure ? stateOf(figure) : {};
+  aboutVerdict ||= stoppedByCheck || Boolean(failureHeadline() && (mode === "playing" || story === "rests"));
   if (!question && input.value.trim() === lastQuestion) input.value = "";
   lastQuestion = question;
   panel.classList.remove("ask-tall");
   inFlight?.abort();
   const { signal } = (inFlight = new AbortController());
   const [lesson, block] = text.place.split("/");
-  /** @type {import("../bridge.js").Selection} */
+  /** @type {import("../bridge/main.js").Selection} */
   const selection = {};
   if (figure) viewerOf(figure)?.send("read-selection", figure, selection);
   const request = {
@@ -272,12 +253,12 @@ async function ask(question, figure = question ? figureBeside(currentTask()) : p
     ...selection, ...report,
   };
   if (aboutVerdict && !request.hidden) request.event = request.since = undefined;
-  const slot = element("div", {});
+  const slot = create("div", {});
   part("slot").replaceChildren(slot);
   part("hints").replaceChildren(); // they stay open on the page, and would push the answer out of view
   explained = undefined;
   show({ title: text.waiting });
-  panel.dispatchEvent(new CustomEvent("lockstep:ask", { bubbles: true, detail: { request, slot, signal } }));
+  emit(panel, "lockstep:ask", { request, slot, signal }, { bubbles: true });
 
   const answer = await post(request, signal);
   if (signal.aborted) return;
@@ -324,7 +305,7 @@ floating.onclick = () => setOpen(true, floating);
 // On a phone, the header of the rounds has no room for the button until a round is lost.
 const menuButton = /** @type {HTMLElement | null} */ (document.querySelector(".site-menu"));
 if (document.querySelector(".rounds-crumb") && menuButton) {
-  const entry = element("button", { type: "button", className: "btn", id: "ask-in-menu" }, toggle.textContent ?? "");
+  const entry = create("button", { type: "button", className: "btn", id: "ask-in-menu" }, toggle.textContent ?? "");
   entry.onclick = () => {
     document.getElementById("site-nav")?.hidePopover();
     setOpen(true, menuButton);
@@ -332,9 +313,9 @@ if (document.querySelector(".rounds-crumb") && menuButton) {
   document.querySelector("#site-nav > div")?.prepend(entry);
 }
 // A room withdraws the button when its viewer rejoins the class, or a poll opens.
-new MutationObserver(() => {
+watchAttributes(document.body, ["data-status", "data-poll"], () => {
   if (!panel.hidden && toggle.getClientRects().length === 0) setOpen(false);
-}).observe(document.body, { attributeFilter: ["data-status", "data-poll"] });
+});
 part("close").onclick = () => setOpen(false);
 part("why").hidden = figures.length === 0;
 part("why").onclick = () => ask("");
@@ -362,27 +343,28 @@ panel.addEventListener("keydown", (event) => {
 for (const result of document.querySelectorAll("[data-part=verdict], [data-part=attempt], .check-replay, .program-problem")) {
   new MutationObserver(offerHelp).observe(result, { attributes: true, childList: true, characterData: true, subtree: true });
 }
-for (const type of ["scroll", "toggle", "lockstep-attempt"]) addEventListener(type, offerHelp, { capture: true, passive: true });
+for (const type of ["scroll", "toggle"]) addEventListener(type, offerHelp, { capture: true, passive: true });
+onEvent(window, "lockstep-attempt", offerHelp);
 
 if (figures.length > 0) lockstepViewer.on("deselected", clearSelection);
 for (const figure of figures) {
   figure.addEventListener("focusin", () => { lastUsed = figure; });
   figure.addEventListener("pointerdown", () => { lastUsed = figure; });
-  new MutationObserver(dropStaleChain).observe(figure, { attributeFilter: ["data-shown", "data-variant"] });
+  watchState(figure, ["shown", "variant"], dropStaleChain);
 
   // The header scrolls away in a lesson, so each scene has its own button. The overview has
   // none, and neither has a mutex, whose events are those of the Redis node that models it.
   const title = figure.querySelector(".frame-title > .panel-head > .panel-title");
   if (!title || figure.matches("[data-overview] *, [data-detail=mutex]")) continue;
-  const button = element("button", { type: "button", className: "btn ask-scene", lang: document.documentElement.lang }, text.why);
+  const button = create("button", { type: "button", className: "btn ask-scene", lang: document.documentElement.lang }, text.why);
   button.setAttribute("aria-describedby", title.id);
   button.onclick = () => {
     setOpen(true, button);
     ask("", figure);
   };
-  const followMode = () => { button.disabled = (figure.getAttribute("data-mode") ?? "loading") === "loading"; };
+  const followMode = () => { button.disabled = !isLoaded(figure); };
   followMode();
-  new MutationObserver(followMode).observe(figure, { attributeFilter: ["data-mode"] });
+  watchState(figure, ["mode"], followMode);
   const details = figure.querySelector(".guide > [data-do=details]");
   if (details) details.before(button);
   else title.parentElement?.append(button);

@@ -1,5 +1,8 @@
 // Reads the task on screen for the Ask panel, and what the learner has done in it. It reports only
 // what the page shows, so it never reads an answer key, a hint or a sample solution.
+import { all } from "../../lib/dom.js";
+import { emit } from "../../lib/events.js";
+import { stateOf } from "../../lib/figure.js";
 
 /**
  * See Task in server/internal/tutor.
@@ -14,12 +17,6 @@
 
 const maxText = 1500; // characters of one text; the server shortens them further
 
-/**
- * @param {ParentNode} parent
- * @param {string} selector
- */
-const all = (parent, selector) => [...parent.querySelectorAll(/** @type {"div"} */ (selector))];
-
 /** @param {Element} el */
 const isRendered = (el) => el.getClientRects().length > 0 && !el.closest("details:not([open]) > :not(summary)");
 
@@ -33,7 +30,7 @@ const lineOf = (el) => textOf(el).replaceAll("\n", " ");
  * @param {ParentNode} parent
  * @param {string} selector
  */
-const shownTexts = (parent, selector) => all(parent, selector).filter(isRendered).map(lineOf).filter(Boolean);
+const shownTexts = (parent, selector) => all(selector, parent).filter(isRendered).map(lineOf).filter(Boolean);
 
 // ---- Where the learner is ----
 
@@ -72,12 +69,12 @@ export function sectionOf(el) {
   const precedes = (heading) => (el
     ? heading.compareDocumentPosition(el) & Node.DOCUMENT_POSITION_FOLLOWING
     : heading.getBoundingClientRect().top < innerHeight / 2);
-  return all(document, "main.lesson :is(h2, h3)[id]:not([data-block] *)").findLast((heading) => isRendered(heading) && precedes(heading))?.id;
+  return all("main.lesson :is(h2, h3)[id]:not([data-block] *)").findLast((heading) => isRendered(heading) && precedes(heading))?.id;
 }
 
 /** Returns the prose and the code samples in view. */
 export function readProse() {
-  const parts = all(document, "main.lesson .prose :is(h2, h3, p, li, tr, pre):not(li *, figure *, .duration, [data-block]:not([data-block=note], [data-block=code]) *)");
+  const parts = all("main.lesson .prose :is(h2, h3, p, li, tr, pre):not(li *, figure *, .duration, [data-block]:not([data-block=note], [data-block=code]) *)");
   return parts.filter((part) => isRendered(part) && isInView(part) && (isProminent(part) || part.matches("pre")))
     .map((part) => (part.matches("pre") ? part.innerText : lineOf(part))).join("\n").slice(0, 2 * maxText);
 }
@@ -86,7 +83,7 @@ export function readProse() {
 export function currentTask() {
   const page = document.querySelector("section.program, figure.player[data-challenge]");
   if (page) return page;
-  const blocks = all(document, ".predict.asked, .predict.marked, [data-block=quiz], [data-block=challenge], [data-block=exercise]");
+  const blocks = all(".predict.asked, .predict.marked, [data-block=quiz], [data-block=challenge], [data-block=exercise]");
   const used = blocks.find((block) => isInView(block) && (block === lastUsed || block.closest("figure") === lastUsed && lastUsed));
   /** @param {Element} block */
   const offCenter = (block) => {
@@ -105,7 +102,7 @@ export function currentTask() {
  * @returns {Task}
  */
 function readQuestion(block) {
-  const options = all(block, ".option").map((option) => ({
+  const options = all(".option", block).map((option) => ({
     text: option.querySelector("span")?.textContent?.trim() ?? "",
     chosen: Boolean(option.querySelector("input:checked")),
     failed: option.matches(".option-believed"),
@@ -113,7 +110,7 @@ function readQuestion(block) {
   const number = block.querySelector(/** @type {"input"} */ ("[data-part=number]"));
   const ordered = block.querySelector(".order");
   const pending = block.matches("[data-pending]:not(.marked)"); // the scene has yet to play to the answer
-  const revealed = block.matches("[data-result=right]") || all(block, ".option-true, .answers > summary").some(isRendered);
+  const revealed = block.matches("[data-result=right]") || all(".option-true, .answers > summary", block).some(isRendered);
   return {
     kind: block.matches(".predict") ? "prediction" : "quiz",
     open: pending || !revealed,
@@ -127,7 +124,7 @@ function readQuestion(block) {
 /** Reports whether the page shows a solved repair, which is a challenge that is not played by taps. */
 export function isRepaired() {
   const stage = /** @type {HTMLElement | null} */ (document.querySelector("figure.player:is([data-phase=solved], [data-phase=finished])"));
-  return Boolean(stage?.querySelector(`.moves[data-for="${CSS.escape(stage.dataset.challenge ?? "")}"]:not([data-tapped])`));
+  return Boolean(stage?.querySelector(`.moves[data-for="${CSS.escape(stateOf(stage).challenge ?? "")}"]:not([data-tapped])`));
 }
 
 /**
@@ -135,23 +132,23 @@ export function isRepaired() {
  * @returns {TaskReport}
  */
 function readChallenge(stage) {
-  const { phase, shown, challenge = "" } = stage.dataset;
+  const { phase, shown, challenge = "" } = stateOf(stage);
   const goal = /** @type {HTMLElement | null} */ (stage.querySelector(".goal:not([hidden])"));
   const name = goal?.dataset.for ?? challenge;
   const [lesson, section] = name.split("/");
   const leadsOn = name !== challenge; // a solved break already offers its repair
   const moves = stage.querySelector(`.moves[data-for="${CSS.escape(name)}"]`) ?? stage;
-  const cards = all(moves, `[data-card][data-of="${CSS.escape(name)}"]`).map((card) => ({
+  const cards = all(`[data-card][data-of="${CSS.escape(name)}"]`, moves).map((card) => ({
     text: [...card.children].slice(0, 2).map((part) => part.textContent).join(": "),
     chosen: !leadsOn && card.dataset.card === shown,
     failed: card.matches(".failed"),
   }));
-  const sliders = all(moves, ".repair-sliders label").map((label) => ({
-    text: `${label.firstElementChild?.textContent} (${all(label, "data").map((value) => value.textContent).join(" / ")})`,
+  const sliders = all(".repair-sliders label", moves).map((label) => ({
+    text: `${label.firstElementChild?.textContent} (${all("data", label).map((value) => value.textContent).join(" / ")})`,
   }));
   const text = lineOf(goal?.querySelector("h2"));
   const said = shownTexts(stage, "[data-part=attempt] :is(.attempt-answer, [data-reply-to], .challenge-after)");
-  const solved = ["solved", "finished"].includes(phase ?? "") && !leadsOn;
+  const solved = (phase === "solved" || phase === "finished") && !leadsOn;
   const task = { kind: "challenge", open: !solved, text, choices: [...cards, ...sliders], ...(leadsOn ? { previous: said.join(" ") } : { feedback: said }) };
   // Before its first move, a repair shows the failure that it must prevent.
   const failed = phase === "missed" || (phase === "waiting" && !moves.matches("[data-tapped]"));
@@ -171,13 +168,13 @@ const parts = (row) => [...row.children].map((part) => part.textContent?.replace
  * @param {Element} program
  */
 function readFindings(program) {
-  const findings = all(program, "#check-report:not([hidden]) #check-findings > li").map((row) => [
+  const findings = all("#check-report:not([hidden]) #check-findings > li", program).map((row) => [
     parts(row.children[0]).join(" · "),
-    ...all(row, ":scope > p").map((p) => p.firstChild?.textContent),
+    ...all(":scope > p", row).map((p) => p.firstChild?.textContent),
   ]);
   const heading = program.querySelector("#check-unchecked > h2")?.textContent;
-  const unchecked = all(program, "#check-report:not([hidden]) #check-unchecked:not([hidden]) > ul > li").map((row) => [
-    [heading, ...all(row, "li").map((title) => title.textContent)].join(" · "),
+  const unchecked = all("#check-report:not([hidden]) #check-unchecked:not([hidden]) > ul > li", program).map((row) => [
+    [heading, ...all("li", row).map((title) => title.textContent)].join(" · "),
     parts(row)[0],
   ]);
   return [...findings, ...unchecked].map((lines) => lines.filter(Boolean).join("\n"));
@@ -190,13 +187,13 @@ function readFindings(program) {
 function readEditor(program) {
   /** @type {TaskReport} */
   const detail = {};
-  program.dispatchEvent(new CustomEvent("lockstep-code", { detail }));
+  emit(program, "lockstep-code", detail);
   const instructions = program.querySelector(".instructions");
   if (!instructions) {
     const feedback = readFindings(program);
     return { ...detail, task: { kind: "check", open: false, text: shownTexts(program, "#check-status, #check-stale").join(" "), feedback } };
   }
-  const checks = all(program, ".program-checks > li > button").map(parts);
+  const checks = all(".program-checks > li > button", program).map(parts);
   const graded = checks.some((row) => row.length > 1);
   const solved = shownTexts(program, "#program-solved");
   const text = [lineOf(program.querySelector("h1")), textOf(instructions)].join("\n");

@@ -82,10 +82,10 @@ interface TaskAttempt {
 }
 
 /**
- * The scripts in this folder are concatenated into progress.js, and each adds one part.
+ * Each module in this folder exports one part, and main.js puts them together.
  * They throw errors whose message is a code: the phrase site.progress.error.CODE.
  */
-declare var lockstepProgress: {
+interface Progress {
   entries: {
     /** Commutative, associative and idempotent. Equal results have equal JSON. */
     merge(a: ProgressEntries, b: ProgressEntries): ProgressEntries;
@@ -182,4 +182,6 @@ declare var lockstepProgress: {
     /** Tells this page that its stored keys have changed. */
     notify(keys: string[]): void;
   };
-};
+}
+
+declare var lockstepProgress: Progress;

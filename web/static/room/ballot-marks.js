@@ -1,6 +1,7 @@
 // Marks a ballot on the signs and cards: this page's vote, the missed moves, the counts and the leader.
+import { all, create, find } from "../../lib/dom.js";
 import { missesIn, movesOnStage, currentBallot, currentChoice, optionsOf, ranking } from "./ballot-state.js";
-import { all, create, find, role } from "./dom.js";
+import { role } from "./dom.js";
 import { recordedChoice } from "./poll.js";
 
 /** @type {(element: Element, name: string, value: string) => void} An empty value removes the attribute. */

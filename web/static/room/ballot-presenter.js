@@ -1,8 +1,10 @@
 // The presenter's side of a ballot: it plays the chosen move, records a miss, and ends the ballot once
 // any move has been played.
+import { onEvent } from "../../lib/events.js";
+import { hasState, sendCommand, stateOf } from "../../lib/figure.js";
 import { currentBallot, currentChoice, goalOf, isBallot, isCard, keyOf, movesOnStage, onStageChange, ranking, showsRoomRun } from "./ballot-state.js";
 import { stage } from "./dom.js";
-import { tell, until } from "./navigation.js";
+import { until } from "./navigation.js";
 import { showsText } from "./outline.js";
 import { shareMiss } from "./playhead.js";
 import { inRoomScene } from "./scene.js";
@@ -30,7 +32,7 @@ function endIfOver(poll) {
   if (link === goalOf(poll.question)?.dataset.run) open.link = link; // taking a move back is not a move
   const choice = showsRoomRun() && currentChoice();
   const interrupted = Boolean(state.room.screen?.task) || showsText();
-  const left = !("rounds" in stage.dataset) || (choice && choice !== poll.question);
+  const left = !hasState(stage, "rounds") || (choice && choice !== poll.question);
   if (open.ending || !(interrupted || link !== open.link || left || isOutdated(poll))) return;
   const ballot = Object.assign(open, { ending: true });
   send({ do: interrupted && poll.phase === "open" && poll.undoable ? "poll-undo" : "poll-end" }).catch(() => { ballot.ending = false; });
@@ -52,7 +54,7 @@ let played;
 function goToMoment(key) {
   const moments = goalOf(currentChoice())?.dataset.moments?.trim().split(" ") ?? [];
   const index = key.split(" ")[0];
-  if (index !== stage.dataset.moment && moments[Number(index)]) lockstepViewer.send("present", stage, Number(moments[Number(index)]), false);
+  if (index !== stateOf(stage).moment && moments[Number(index)]) lockstepViewer.send("present", stage, Number(moments[Number(index)]), false);
 }
 
 const playTimeoutMs = 5_000;
@@ -62,28 +64,27 @@ const playTimeoutMs = 5_000;
  * @param {string} key
  */
 export function play(key) {
-  const { shown } = stage.dataset;
+  const { shown } = stateOf(stage);
   if (isCard({ key })) {
     movesOnStage().get(key)?.click();
   } else {
     goToMoment(key);
     played = { challenge: currentChoice(), key };
-    tell("tap", key.slice(key.indexOf(" ") + 1));
+    sendCommand(stage, "tap", key.slice(key.indexOf(" ") + 1));
   }
-  return until(() => stage.dataset.shown !== shown && !state.room.poll, playTimeoutMs);
+  return until(() => stateOf(stage).shown !== shown && !state.room.poll, playTimeoutMs);
 }
 
-stage.addEventListener("lockstep-move", (event) => {
-  const move = /** @type {CustomEvent<HTMLElement>} */ (event).detail;
-  if (event.defaultPrevented || !state.you.driver || !("rounds" in stage.dataset)) return;
+onEvent(stage, "lockstep-move", (move, event) => {
+  if (event.defaultPrevented || !state.you.driver || !hasState(stage, "rounds")) return;
   played = { challenge: currentChoice(), key: keyOf(move) };
 });
 
 /** The run that the stage showed before that move. After a wrong card, it is in the phase "missed" too. */
-let runBefore = stage.dataset.shown;
+let runBefore = stateOf(stage).shown;
 
 onStageChange(() => {
-  const { phase, challenge, shown } = stage.dataset;
+  const { phase, challenge, shown } = stateOf(stage);
   if (!played) runBefore = shown;
   if (!played || shown === runBefore || phase === "playing") return;
   if (phase === "missed" && played.key && played.challenge === challenge && state.you.driver) shareMiss(played.key);

@@ -1,7 +1,9 @@
 // A room chooses each move of the rounds in a poll, its ballot. This module reads the choice that
 // the stage shows, the ballot's options and counts, and the moves that have missed.
 // See server/site/room_ballots.go.
-import { all, create, find, stage } from "./dom.js";
+import { all, create, find } from "../../lib/dom.js";
+import { stateOf, watchState } from "../../lib/figure.js";
+import { stage } from "./dom.js";
 import { showsText } from "./outline.js";
 import { rank } from "./ranking.js";
 import { state } from "./state.js";
@@ -38,13 +40,13 @@ export function optionsOf(poll) {
 export const isBallot = (poll) => Boolean(poll && optionsOf(poll).length > 0);
 
 /** Reports whether the stage has the room's run. */
-export const showsRoomRun = () => stage.dataset.shown !== undefined && stage.dataset.shown === state.room.run?.link;
+export const showsRoomRun = () => stateOf(stage).shown !== undefined && stateOf(stage).shown === state.room.run?.link;
 
 /**
  * Returns the challenge whose signs or cards the stage offers, as SLUG/ID, or "". Cards stay after a miss.
  */
 export function currentChoice() {
-  const { rounds, challenge = "", phase } = stage.dataset;
+  const { rounds, challenge = "", phase } = stateOf(stage);
   if (rounds === undefined || state.exploring || state.room.ended || state.room.screen?.task || showsText()) return "";
   if (phase === "waiting" || phase === "browsing") return challenge;
   const cards = find(`.moves:not([hidden]) > .repair-cards[data-in~="${phase}"] [data-card]`);
@@ -61,7 +63,7 @@ export function currentBallot() {
 export function movesOnStage() {
   /** @type {Map<string, HTMLElement>} */
   const moves = new Map();
-  for (const target of all("#stage [data-part=stage] > svg [data-tap] > [data-thing]")) moves.set(`${stage.dataset.moment} ${target.dataset.thing}`, target);
+  for (const target of all("#stage [data-part=stage] > svg [data-tap] > [data-thing]")) moves.set(`${stateOf(stage).moment} ${target.dataset.thing}`, target);
   all(".moves:not([hidden]) [data-card]").filter(({ dataset }) => dataset.of === currentChoice()).forEach((card, i) => moves.set(`card ${i}`, card));
   return moves;
 }
@@ -103,7 +105,7 @@ export function missesIn(challenge) {
  * @param {string[]} added
  */
 export function withMisses(fragment, added) {
-  const { challenge } = stage.dataset;
+  const { challenge } = stateOf(stage);
   const keys = [...new Set([...missesIn(challenge), ...added])];
   return keys.length > 0 ? fragment + missesPrefix + encodeURIComponent([challenge, ...keys].join(",")) : fragment;
 }
@@ -119,4 +121,4 @@ export const ranking = (poll) => rank(poll, optionsOf(poll), missesIn(poll.quest
  * @param {() => void} listener
  */
 export const onStageChange = (listener) =>
-  new MutationObserver(listener).observe(stage, { attributeFilter: ["data-shown", "data-phase", "data-failed"] });
+  watchState(stage, ["shown", "phase", "failed"], listener);

@@ -1,8 +1,11 @@
 // The rounds as a vote. A tap on a following phone is a vote, and the stage's text says how the
 // vote stands. press.js opens and closes the polls.
+import { all, create, find, setText } from "../../lib/dom.js";
+import { onEvent } from "../../lib/events.js";
+import { hasState, stateOf } from "../../lib/figure.js";
 import { drawMarks } from "./ballot-marks.js";
 import { currentBallot, fullName, goalOf, hasMissed, isBallot, isCard, keyOf, missesIn, onStageChange, optionsOf, ranking, showsRoomRun } from "./ballot-state.js";
-import { all, create, find, part, render, role, say, setText, show, stage } from "./dom.js";
+import { part, render, role, say, show, stage } from "./dom.js";
 import { setBrowsing } from "./playhead.js";
 import { recordedChoice } from "./poll.js";
 import { isTie } from "./ranking.js";
@@ -13,7 +16,7 @@ import { act, changed, onChange, state } from "./state.js";
 /** @typedef {import("./ballot-state.js").Option} Option */
 
 const listedMoves = 3;
-const missesBeforeHint = 2; // as in challenge/25-moves.js
+const missesBeforeHint = 2; // as in challenge/moves.js
 
 const gap = document.documentElement.lang === "zh" ? "" : " "; // between sentences
 
@@ -33,7 +36,7 @@ const isFollowing = () => role !== "drive" && !state.you.driver && !state.explor
 /** Why the last tap was not a vote. It stays until the poll or the stage moves on. */
 let refused = { reason: "", during: "" };
 
-const situation = () => JSON.stringify([state.room.poll?.id, state.room.poll?.phase, stage.dataset.shown, stage.dataset.moment]);
+const situation = () => JSON.stringify([state.room.poll?.id, state.room.poll?.phase, stateOf(stage).shown, stateOf(stage).moment]);
 
 /** @param {Element} move */
 function vote(move) {
@@ -134,7 +137,7 @@ function draw() {
   if (poll) Object.assign(dataset, { ballot: poll.phase === "open" ? "open" : "closed", ballotOf: kindOf(poll) });
   else if (isBallot(state.room.poll) && !state.exploring) dataset.ballot = "elsewhere";
   else delete dataset.ballot;
-  setText(round, goalOf(stage.dataset.challenge)?.dataset.round ?? "");
+  setText(round, goalOf(stateOf(stage).challenge)?.dataset.round ?? "");
   show(panel, poll || reason);
   const source = poll && hintFor(poll);
   render(hint, source?.innerHTML, () => (source ? [Object.assign(create("span", { innerHTML: source.innerHTML }), source.lang && { lang: source.lang })] : []));
@@ -147,15 +150,15 @@ function draw() {
   drawMarks();
 }
 
-if ("rounds" in stage.dataset) {
+if (hasState(stage, "rounds")) {
   find(".challenge-text")?.after(panel);
   if (role !== "view") find(".goals")?.before(round);
   onChange(draw);
   onStageChange(changed); // the presenter's Next line depends on the stage too
-  stage.addEventListener("lockstep-move", (event) => {
+  onEvent(stage, "lockstep-move", (move, event) => {
     if (!isFollowing() && hasPicture()) return;
     event.preventDefault();
-    if (role === "view") vote(/** @type {CustomEvent<Element>} */ (event).detail);
+    if (role === "view") vote(move);
   });
   stage.tabIndex = -1;
   stage.addEventListener("click", ({ target, detail }) => {

@@ -1,9 +1,10 @@
 // Next and Previous. press.js decides what they do, and this module runs its commands.
+import { sendCommand } from "../../lib/figure.js";
 import { play } from "./ballot-presenter.js";
 import { inDemo, isDemoStarting, markTried, openShop, shownDemo, startOfferedDemo, stopDemo } from "./demo.js";
-import { onAction, say } from "./dom.js";
+import { onAction, say, stage } from "./dom.js";
 import { operateLive } from "./live.js";
-import { goTo, leaveExtraScene, position, step, tell } from "./navigation.js";
+import { goTo, leaveExtraScene, position, step } from "./navigation.js";
 import { idOf, lesson } from "./outline.js";
 import { progress } from "./position.js";
 import { press } from "./press.js";
@@ -36,7 +37,7 @@ const isForRoom = (command) => "do" in command;
  */
 function execute(command) {
   if (isForRoom(command)) return step(command);
-  if ("tell" in command) return tell(command.tell);
+  if ("tell" in command) return sendCommand(stage, command.tell);
   if ("goTo" in command) return goTo(steps()[command.goTo], command.animate);
   if ("play" in command) return play(command.play);
   if ("demo" in command) return runDemo(command);

@@ -1,17 +1,7 @@
 // The form for a presenter's own question. Its draft survives a reload.
+import { ownQuestionKey, parseSaved, readSession, writeSession } from "../../lib/saved.js";
 import { button, onAction, part, show } from "./dom.js";
 import { act } from "./state.js";
-
-const draftKey = `lockstep-ask-${document.body.dataset.room}`;
-
-/** @returns {string[]} */
-function loadDraft() {
-  try {
-    return JSON.parse(sessionStorage.getItem(draftKey) ?? "[]");
-  } catch {
-    return [];
-  }
-}
 
 /** @param {HTMLElement} form */
 function setUp(form) {
@@ -25,13 +15,7 @@ function setUp(form) {
     show(button("add-option"), rest.length);
     return field;
   };
-  const saveDraft = () => {
-    try {
-      sessionStorage.setItem(draftKey, JSON.stringify(values()));
-    } catch {
-      // Storage is disabled or full.
-    }
-  };
+  const saveDraft = () => writeSession(ownQuestionKey(), JSON.stringify(values()));
   /** @param {string[]} draft */
   const fill = (draft) => {
     fields.forEach((field, i) => { field.value = draft[i] ?? ""; });
@@ -39,7 +23,7 @@ function setUp(form) {
     if (draft.some(Boolean)) form.closest("details")?.setAttribute("open", "");
   };
 
-  fill(loadDraft());
+  fill(parseSaved(readSession(ownQuestionKey())) ?? []);
   onAction("add-option", () => addOption().focus());
   form.addEventListener("input", saveDraft);
   form.addEventListener("submit", async (event) => {

@@ -1,6 +1,9 @@
 // Live demos between a room's scenes. A demo has a different stage, so every page reloads when
 // one starts or ends. See server/site/room_demo.go.
-import { all, find, onAction, part, setPressed, show, stage } from "./dom.js";
+import { all, find } from "../../lib/dom.js";
+import { stateOf } from "../../lib/figure.js";
+import { readSession, roomKey, writeSession } from "../../lib/saved.js";
+import { onAction, part, setPressed, show, stage } from "./dom.js";
 import { idOf, isChosen, lesson } from "./outline.js";
 import { post } from "./socket.js";
 import { changed, hasEnded, onChange, onUpdate, reload, report, state } from "./state.js";
@@ -130,14 +133,9 @@ if (servedLock !== undefined) {
  * @returns {boolean} the previous value
  */
 function swapInterrupted(interrupted) {
-  const key = `lockstep.room.${document.body.dataset.room}.interrupted`;
-  try {
-    const previous = sessionStorage.getItem(key) === "true";
-    sessionStorage.setItem(key, String(interrupted));
-    return previous;
-  } catch { // storage is blocked
-    return false;
-  }
+  const key = roomKey("interrupted");
+  const previous = readSession(key) === "true";
+  return writeSession(key, String(interrupted)) && previous;
 }
 
 // A demo does not survive its server. Say why the picture has changed, until the room moves on.
@@ -153,5 +151,5 @@ onChange(() => {
   for (const element of all("[data-room-do=demo-start]")) setPressed(element, element.dataset.name === demoName);
   const wanted = room.ended ? "" : room.screen?.demo ?? "";
   if (inDemo && wanted === shown) swapInterrupted(status !== "open");
-  if (status === "open" && wanted !== shown && (!exploring || stage.dataset.live)) reload();
+  if (status === "open" && wanted !== shown && (!exploring || stateOf(stage).live)) reload();
 });

@@ -1,5 +1,6 @@
 // The presenter's controls: projector settings, polls and handover.
-import { all, button, create, find, onAction, part, role, say, setPressed, setText, show } from "./dom.js";
+import { all, create, find, setText } from "../../lib/dom.js";
+import { button, onAction, part, role, say, setPressed, show } from "./dom.js";
 import { titleSlide } from "./outline.js";
 import { isPresenting } from "./present.js";
 import { act, changed, hasEnded, onChange, state } from "./state.js";

@@ -1,16 +1,8 @@
-// DOM helpers, phrases and button actions for room pages.
+// The parts, phrases and button actions of room pages.
+import { all, create, find } from "../../lib/dom.js";
 
 /** "view", "drive" or "screen". */
 export const role = document.body.dataset.role ?? "view";
-
-/** @param {string} selector */
-export const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
-
-/**
- * @param {string} selector
- * @returns {HTMLElement | null}
- */
-export const find = (selector) => document.querySelector(selector);
 
 /** @param {string} name */
 export const part = (name) => find(`[data-room-part="${name}"]`);
@@ -30,29 +22,7 @@ const phrases = new Map(catalog.split("\n").map((line) => /** @type {[string, st
 export const say = (key, values = {}) =>
   (phrases.get(key) ?? key).replace(/\{([\w-]+)\}/g, (placeholder, name) => (name in values ? String(values[name]) : placeholder));
 
-/**
- * @template {keyof HTMLElementTagNameMap} K
- * @param {K} tag
- * @param {Partial<HTMLElementTagNameMap[K]>} [properties]
- * @param {(Node | string)[]} children
- * @returns {HTMLElementTagNameMap[K]}
- */
-export function create(tag, properties = {}, ...children) {
-  const element = document.createElement(tag);
-  Object.assign(element, properties);
-  element.append(...children);
-  return element;
-}
-
 // The setters accept null, because each role's page has only some of the parts.
-
-/**
- * @param {Element | null | undefined} element
- * @param {string} text
- */
-export function setText(element, text) {
-  if (element && element.textContent !== text) element.textContent = text;
-}
 
 /**
  * @param {Element | null} element
@@ -130,5 +100,5 @@ export function preserveFocus(update) {
   const focused = document.activeElement;
   const hadFocus = focused && focusable(focused);
   update();
-  if (hadFocus && !focusable(focused)) focusFallbacks.flatMap(all).find(focusable)?.focus({ preventScroll: true });
+  if (hadFocus && !focusable(focused)) focusFallbacks.flatMap((selector) => all(selector)).find(focusable)?.focus({ preventScroll: true });
 }

@@ -6,7 +6,7 @@ export type Text = Record<string, string>;
 /** Votes per option, by round. */
 export type Counts = Record<string, number[]>;
 
-export type Head = import("../bridge.js").Playhead;
+export type Head = import("../bridge/main.js").Playhead;
 
 export interface Poll {
   id: string;

@@ -1,7 +1,8 @@
 // Fills the screen, and keeps it filled when the page must reload for a demo or another lesson. A
 // new document could ask for the screen only after a key press, so the one that has it stays, and
 // shows its successors in a frame.
-import { create, onAction, role } from "./dom.js";
+import { create } from "../../lib/dom.js";
+import { onAction, role } from "./dom.js";
 import { disconnect } from "./socket.js";
 
 const frameClass = "next-page";

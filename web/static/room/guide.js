@@ -1,5 +1,7 @@
 // A lesson scene's captions, presenter notes and level of detail.
-import { all, button, find, role, setText, show, stage } from "./dom.js";
+import { all, find, setText } from "../../lib/dom.js";
+import { hasState, stateOf, watchState } from "../../lib/figure.js";
+import { button, role, show, stage } from "./dom.js";
 import { isChosen, isDefault, rows, showsText } from "./outline.js";
 import { onScene } from "./scene.js";
 import { onChange, state } from "./state.js";
@@ -10,20 +12,20 @@ const guide = () => find(".room-guide");
 const waypoints = () => guide()?.dataset.waypoints?.trim().split(" ").map(Number) ?? [];
 
 /** The time that the caption describes, in microseconds; -1 if the run is not the lesson's. */
-export const captionTime = () => (guide() ? Number(stage.dataset.captionTime ?? stage.dataset.start) : -1);
+export const captionTime = () => (guide() ? Number(stateOf(stage).captionTime ?? stateOf(stage).start) : -1);
 
 /** The step that a picture of Redlock's steps has reached, from 0; -1 in any other picture. */
-const redlockStep = () => Number(stage.dataset.step || -1);
+const redlockStep = () => Number(stateOf(stage).step || -1);
 
 /** Reports whether the run is a position of the lesson's live control. */
-export const isVariant = () => "variant" in stage.dataset;
+export const isVariant = () => hasState(stage, "variant");
 
 /** @param {HTMLElement} element */
 const timeOf = (element) => Number(element.dataset.at);
 
-export const inShop = () => "shop" in stage.dataset && document.body.dataset.scene === find("main.room")?.dataset.topic;
+export const inShop = () => hasState(stage, "shop") && document.body.dataset.scene === find("main.room")?.dataset.topic;
 
-export const inRounds = () => "rounds" in stage.dataset;
+export const inRounds = () => hasState(stage, "rounds");
 
 /** The predictions that belong to the current waypoint. */
 function currentPredictions() {
@@ -48,19 +50,19 @@ const narration = stage.querySelector("p.now");
 
 /** On the way to a caption, the lead of a beat takes its place. */
 function drawLead() {
-  const leads = "underway" in stage.dataset && stage.dataset.telling === guide()?.dataset.telling;
+  const leads = hasState(stage, "underway") && stateOf(stage).telling === guide()?.dataset.telling;
   setText(find(".room-lead"), (leads && narration?.textContent) || "");
 }
 
 function draw() {
   const time = captionTime();
   const captions = all(".room-caption [data-at]");
-  const underway = "underway" in stage.dataset; // a caption waits for its event
+  const underway = hasState(stage, "underway"); // a caption waits for its event
   const stop = captions.findLastIndex((element) => timeOf(element) <= time - Number(underway));
   const predictions = state.room.poll || underway ? [] : currentPredictions();
   show(guide(), time >= 0);
   show(find(".room-step"), time >= 0);
-  show(button("details"), !stage.dataset.live);
+  show(button("details"), !stateOf(stage).live);
   captions.forEach((element, i) => show(element, i === stop));
   all(".prompter .notes [data-at]").forEach((element, i) => element.setAttribute("aria-current", i === stop ? "step" : "false"));
   for (const element of all(".room-prediction")) show(element, predictions.includes(element));
@@ -68,20 +70,20 @@ function draw() {
 
   const fullView = state.exploring || state.room.screen?.details;
   const authored = (time >= 0 || isVariant()) && !fullView;
-  find("main.room")?.classList.toggle("room-simple", Boolean(guide() ?? (inShop() || inRounds() || (showsText() && !stage.dataset.live))) && !fullView);
+  find("main.room")?.classList.toggle("room-simple", Boolean(guide() ?? (inShop() || inRounds() || (showsText() && !stateOf(stage).live))) && !fullView);
   const needsTools = (role === "drive" || (role === "view" && state.you.driver)) && !(guide() ?? (inShop() || inRounds()));
   const showsProgram = !guide() && role === "screen" && stage.querySelector("[data-source='program.js']");
-  if (!stage.dataset.live) stage.classList.toggle("detailed", Boolean(fullView || needsTools || showsProgram));
+  if (!stateOf(stage).live) stage.classList.toggle("detailed", Boolean(fullView || needsTools || showsProgram));
   const detail = fullView ? "" : guide()?.dataset.detail ?? "keys";
   const chart = (authored && guide()?.dataset.chart) || "";
   if (lockstepViewer.started() && detail + chart !== drawnDetail) {
     drawnDetail = detail + chart;
-    stage.dataset.chart = chart;
+    stateOf(stage).chart = chart;
     lockstepViewer.send("detail", stage, detail);
   }
   const telling = fullView ? "events" : (time >= 0 && guide()?.dataset.telling) || "beats";
-  if (lockstepViewer.started() && !stage.dataset.live && telling !== stage.dataset.telling) {
-    stage.dataset.telling = telling;
+  if (lockstepViewer.started() && !stateOf(stage).live && telling !== stateOf(stage).telling) {
+    stateOf(stage).telling = telling;
     lockstepViewer.send("resized", stage);
   }
   drawLead();
@@ -97,5 +99,5 @@ const scheduleDraw = () => queueMicrotask(draw); // the viewer may be in the mid
 onChange(scheduleDraw);
 onScene(scheduleDraw);
 lockstepViewer.onStart(scheduleDraw);
-new MutationObserver(draw).observe(stage, { attributeFilter: ["data-caption-time", "data-underway", "data-step", "data-variant"] });
+watchState(stage, ["captionTime", "underway", "step", "variant"], draw);
 if (narration) new MutationObserver(drawLead).observe(narration, { childList: true, characterData: true, subtree: true });

@@ -1,5 +1,6 @@
 // Prints the chosen slides and polls, one to a page. It needs no connection to the server.
-import { all, create, find, onAction, role, say } from "./dom.js";
+import { all, create, find } from "../../lib/dom.js";
+import { onAction, role, say } from "./dom.js";
 import { isChosen } from "./outline.js";
 import { layOut } from "./slides.js";
 import { onChange } from "./state.js";

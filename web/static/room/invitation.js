@@ -1,10 +1,11 @@
 // Offers a viewer the class that the room was opened for. See server/site/class_invitation.go.
-import { button, find, onAction, part, say, setText, show } from "./dom.js";
+import { find, setText } from "../../lib/dom.js";
+import { readLocal, skippedInvitationKey } from "../../lib/saved.js";
+import { button, onAction, part, say, show } from "./dom.js";
 import { post } from "./socket.js";
 import { changed, hasEnded, onChange, report, state } from "./state.js";
 
 const room = document.body.dataset.room ?? "";
-const skippedKey = "lockstep.invitation.skipped";
 
 function awaitsVote() {
   const { room: { poll }, you: { vote } } = state;
@@ -24,7 +25,7 @@ async function invite(dialog) {
   const problem = form.querySelector(".problem");
   const reopen = /** @type {HTMLElement} */ (button("invitation"));
   let offered = true;
-  let skipped = local.get(skippedKey) === room;
+  let skipped = readLocal(skippedInvitationKey) === room;
   let engaged = false; // the viewer has opened the form, or begun to fill it in
   let joining = false;
 
@@ -32,7 +33,7 @@ async function invite(dialog) {
     skipped = true;
     engaged = false;
     try {
-      local.commit(new Map([[skippedKey, room]]));
+      local.commit(new Map([[skippedInvitationKey, room]]));
     } catch { // storage is blocked, so the next page asks again
     }
     changed();

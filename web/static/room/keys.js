@@ -1,5 +1,6 @@
 // Keyboard shortcuts of a room. They take precedence over the stage's.
-import { button, find, role, runAction } from "./dom.js";
+import { find } from "../../lib/dom.js";
+import { button, role, runAction } from "./dom.js";
 import { state } from "./state.js";
 import { inWhatIf } from "./what-if.js";
 

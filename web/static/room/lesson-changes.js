@@ -1,5 +1,6 @@
 // Tells the presenter when a stored position or choice may not be the slide that it was.
-import { onAction, part, say, setText, show } from "./dom.js";
+import { setText } from "../../lib/dom.js";
+import { onAction, part, say, show } from "./dom.js";
 import { enterSlide } from "./navigation.js";
 import { tick } from "./outline-editor.js";
 import { choice, currentSlide, nameOf, rowNamed } from "./outline.js";

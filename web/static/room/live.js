@@ -1,7 +1,10 @@
 // The controls of a live room: a sandbox, a demo or a live session. The WebAssembly viewer
 // draws the picture and the events; this module draws the panel and the timeline.
+import { find, setText } from "../../lib/dom.js";
+import { onEvent } from "../../lib/events.js";
+import { hasState, stateOf, watchState } from "../../lib/figure.js";
 import { asksPrediction, inDemo, offeredDemo } from "./demo.js";
-import { find, setText, show, stage } from "./dom.js";
+import { show, stage } from "./dom.js";
 import { revealLog } from "./redis-log.js";
 import { onBinary, roomURL } from "./socket.js";
 import { changed, onChange, resync, state } from "./state.js";
@@ -23,7 +26,7 @@ const dialog = /** @type {HTMLDialogElement} */ (element("dialog"));
 
 /** @param {string} path @param {RequestInit} [options] */
 async function request(path, options) {
-  const response = await fetch(roomURL(`live/${path}`), options).catch(() => { throw new Error(stage.dataset.offline); });
+  const response = await fetch(roomURL(`live/${path}`), options).catch(() => { throw new Error(stateOf(stage).offline); });
   if (!response.ok) throw new Error(await response.text());
   return response;
 }
@@ -49,7 +52,7 @@ function setPart(name, html) {
 let conclusion = "";
 
 /** The conclusion waits for the animation, so that it does not give the ending away. */
-const drawConclusion = () => setPart("conclusion", "behind" in stage.dataset && shown.get("conclusion") !== conclusion ? "" : conclusion);
+const drawConclusion = () => setPart("conclusion", hasState(stage, "behind") && shown.get("conclusion") !== conclusion ? "" : conclusion);
 
 /** @type {Record<string, object>} */
 let taps = {};
@@ -59,15 +62,15 @@ const refit = () => lockstepViewer.send("width", stage, element("picture").clien
 /** Tells the viewer which objects answer a click. None does for someone without control. */
 function offerTaps() {
   const offered = state.you.driver ? Object.keys(taps).join(" ") : "";
-  if (stage.dataset.taps === offered) return;
-  stage.dataset.taps = offered;
+  if (stateOf(stage).taps === offered) return;
+  stateOf(stage).taps = offered;
   refit();
 }
 
 /** @param {Panel} panel */
 function drawPanel({ parts: { conclusion: latest, ...parts }, taps: commands = {}, mode, status, full, outdated }) {
   const past = mode === "rewound" || mode === "recording";
-  stage.dataset.liveMode = mode;
+  stateOf(stage).liveMode = mode;
   for (const [name, html] of Object.entries(parts)) setPart(name, html);
   revealLog();
   taps = commands;
@@ -107,7 +110,7 @@ function receive(bytes) {
  * @param {string} to
  */
 async function seek(to) {
-  if (stage.dataset.liveMode === "live") leftLiveAt = Number(timeline.max);
+  if (stateOf(stage).liveMode === "live") leftLiveAt = Number(timeline.max);
   const busy = wanted !== undefined;
   wanted = to;
   if (busy) return;
@@ -132,7 +135,7 @@ let stepped = false;
 
 /** @returns {import("./press-types.js").Live} */
 export function liveState() {
-  const { prediction, liveMode, behind } = stage.dataset;
+  const { prediction, liveMode, behind } = stateOf(stage);
   return {
     returns: inDemo,
     demo: offeredDemo(),
@@ -148,23 +151,21 @@ export function liveState() {
 
 /** @param {string} control a button's name, or "skip" for the end of the animation */
 export const operateLive = (control) =>
-  (control === "skip" ? seek(stage.dataset.liveMode === "live" ? "live" : timeline.value) : element(control)?.click());
+  (control === "skip" ? seek(stateOf(stage).liveMode === "live" ? "live" : timeline.value) : element(control)?.click());
 
-/**
- * Handles an event and shows any error.
- * @param {HTMLElement | null} target @param {string} type @param {(event: Event) => unknown} handler
- */
-function on(target, type, handler) {
-  target?.addEventListener(type, async (event) => {
-    setText(element("error"), "");
-    try {
-      await handler(event);
-    } catch (error) {
-      setText(element("error"), /** @type {Error} */ (error).message);
-      element("error").scrollIntoView({ block: "nearest" });
-    }
-  });
+/** @param {() => unknown} action */
+async function showErrorOf(action) {
+  setText(element("error"), "");
+  try {
+    await action();
+  } catch (error) {
+    setText(element("error"), /** @type {Error} */ (error).message);
+    element("error").scrollIntoView({ block: "nearest" });
+  }
 }
+
+/** @type {(target: HTMLElement | null, type: string, handler: (event: Event) => unknown) => void} */
+const on = (target, type, handler) => target?.addEventListener(type, (event) => showErrorOf(() => handler(event)));
 
 /** @param {string} thing */
 async function openMenu(thing) {
@@ -179,24 +180,22 @@ function send(command) {
   return request("command", { method: "POST", body: command });
 }
 
-if (stage.dataset.live) {
+if (stateOf(stage).live) {
   onBinary(receive);
   onChange(offerTaps);
   lockstepViewer.onStart(() => {
     resync(); // frames that arrived while the viewer was loading are stale or incomplete
     new ResizeObserver(refit).observe(element("picture"));
   });
-  new MutationObserver(drawConclusion).observe(stage, { attributeFilter: ["data-behind"] });
+  watchState(stage, ["behind"], drawConclusion);
 
   on(stage, "click", async ({ target }) => {
     const data = /** @type {Element} */ (target).closest("button")?.dataset;
     if (data?.menu) await openMenu(data.menu);
     else if (data?.command) await send(data.command);
   });
-  on(stage, "picture-input", (event) => { // from stage/65-taps.js
-    const { command, thing } = /** @type {CustomEvent<{command: string, thing: string}>} */ (event).detail;
-    return command === "tap" && taps[thing] ? send(JSON.stringify(taps[thing])) : openMenu(thing);
-  });
+  onEvent(stage, "picture-input", ({ command, thing }) =>
+    showErrorOf(() => (command === "tap" && taps[thing] ? send(JSON.stringify(taps[thing])) : openMenu(thing))));
   on(element("details"), "click", () => {
     element("details").setAttribute("aria-expanded", String(element("details").getAttribute("aria-expanded") !== "true"));
   });

@@ -12,7 +12,7 @@
 //              say(key, values)      looks up a phrase whose key starts with "room."
 //   scene.js   onScene(listener)     runs after the page has switched scenes
 //
-// It calls the WebAssembly viewer through lockstepViewer; see ../bridge.js.
+// It reads and commands the stage through ../../lib/figure.js.
 //
 // Markup that depends on the scene belongs in an element with a data-scene-part attribute,
 // inside the "scene" template of room.html.

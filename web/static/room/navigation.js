@@ -1,4 +1,5 @@
 // Makes the room show a step, and waits until it does.
+import { sendCommand, stateOf } from "../../lib/figure.js";
 import { inDemo } from "./demo.js";
 import { stage } from "./dom.js";
 import { captionTime, inRounds, isVariant } from "./guide.js";
@@ -58,12 +59,6 @@ export async function step(command) {
 }
 
 /**
- * Runs one of the viewer's commands.
- * @param {string} name
- */
-export const tell = (name, arg = "") => lockstepViewer.send("do", stage, name, arg);
-
-/**
  * Returns the steps in which a row shows something, which are all but those of its polls.
  * @param {HTMLElement | undefined} row
  */
@@ -96,7 +91,7 @@ async function moveFigure(to, animate) {
   const from = position()?.step;
   if (to.kind === "switch") return lockstepViewer.send("open-variant", stage, to.run ?? "", to.at);
   if (to.kind === "cure") {
-    lockstepViewer.send("open-variant", stage, stage.dataset.run ?? "", timeOf(to));
+    lockstepViewer.send("open-variant", stage, stateOf(stage).run ?? "", timeOf(to));
     await until(() => captionTime() >= 0 && viewerReady(), runTimeoutMs);
     return lockstepViewer.send("present", stage, timeOf(to), false); // the run may end before that time
   }
@@ -104,8 +99,8 @@ async function moveFigure(to, animate) {
     if (!await step({ do: "resume" })) return undefined;
     await until(() => captionTime() >= 0 && viewerReady(), runTimeoutMs);
   }
-  if (to.kind === "redlock") return tell(animate ? "play-step" : "show-step", String(to.number));
-  const arrived = position()?.step === to && position()?.exact && stage.dataset.mode !== "playing";
+  if (to.kind === "redlock") return sendCommand(stage, animate ? "play-step" : "show-step", String(to.number));
+  const arrived = position()?.step === to && position()?.exact && stateOf(stage).mode !== "playing";
   return arrived ? undefined : lockstepViewer.send("present", stage, to.at, animate);
 }
 
@@ -114,11 +109,11 @@ async function moveFigure(to, animate) {
  * @param {boolean} animate
  */
 function moveGame(to, animate) {
-  if (to.kind === "ending") return tell("finish");
-  if (to.kind === "choice") return tell("challenge", to.challenge);
-  if (stage.dataset.phase === "finished") return tell("finish", "undo");
-  if (position()?.step !== to) tell("card", `${to.run} ${to.challenge}`);
-  return animate ? undefined : tell("result");
+  if (to.kind === "ending") return sendCommand(stage, "finish");
+  if (to.kind === "choice") return sendCommand(stage, "challenge", to.challenge);
+  if (stateOf(stage).phase === "finished") return sendCommand(stage, "finish", "undo");
+  if (position()?.step !== to) sendCommand(stage, "card", `${to.run} ${to.challenge}`);
+  return animate ? undefined : sendCommand(stage, "result");
 }
 
 /**
@@ -139,7 +134,7 @@ export async function goTo(to, animate) {
   } else {
     await (inRounds() ? moveGame : moveFigure)(to, animate);
   }
-  const isPlayingTo = () => animate && to.kind === "result" && stage.dataset.phase === "playing";
+  const isPlayingTo = () => animate && to.kind === "result" && stateOf(stage).phase === "playing";
   await until(() => (inRounds() ? isThere() || isPlayingTo() : position()?.step === to), to.run || inRounds() ? runTimeoutMs : updateTimeoutMs);
   return true;
 }

@@ -1,6 +1,9 @@
 // The presenter's outline: a checkbox that includes each row, a button that goes to it, and the lessons of the talk.
+import { setText } from "../../lib/dom.js";
+import { stateOf } from "../../lib/figure.js";
+import { outlineKey, parseSaved, readLocal, writeLocal } from "../../lib/saved.js";
 import { presses } from "./clicker.js";
-import { button, onAction, part, say, setPressed, setText, show, stage } from "./dom.js";
+import { button, onAction, part, say, setPressed, show, stage } from "./dom.js";
 import { enterSlide } from "./navigation.js";
 import { choice, choose, currentSlide, isChosen, isDefault, lesson, nameOf } from "./outline.js";
 import { post } from "./socket.js";
@@ -10,20 +13,11 @@ import { fetchPart, linkIn, linkPrefix, ownPart, talk } from "./talk.js";
 /** @typedef {import("./talk.js").Part} Part */
 /** @typedef {import("./outline.js").Choice} Choice */
 
-/** @param {string} slug */
-const storageKey = (slug) => `lockstep.outline.${slug}`;
-
 /**
  * @param {string} slug
  * @returns {Choice} the last choice that this browser made for a lesson
  */
-function load(slug) {
-  try {
-    return { ...JSON.parse(localStorage.getItem(storageKey(slug)) ?? "{}") };
-  } catch { // storage is blocked or damaged
-    return {};
-  }
-}
+const load = (slug) => ({ ...parseSaved(readLocal(outlineKey(slug))) });
 
 const hasSaved = Object.keys(load(lesson)).length > 0;
 
@@ -36,11 +30,7 @@ const hasSaved = Object.keys(load(lesson)).length > 0;
 export async function tick(lessonPart, wanted = (row) => isChosen(row), next = linkIn(choice(lessonPart.slug))) {
   const chosen = Object.fromEntries(lessonPart.rows.filter((row) => wanted(row) !== isDefault(row)).map((row) => [nameOf(row), wanted(row)]));
   if (next) chosen[linkPrefix + next] = true;
-  if (!await choose(lessonPart, chosen)) return;
-  try {
-    localStorage.setItem(storageKey(lessonPart.slug), JSON.stringify(chosen));
-  } catch { // the room still has the choice
-  }
+  if (await choose(lessonPart, chosen)) writeLocal(outlineKey(lessonPart.slug), JSON.stringify(chosen));
 }
 
 /**
@@ -196,6 +186,6 @@ onAction("slide", goToRow);
 onAction("scene", goToRow);
 onAction("quiz", ({ id }) => act({ do: "poll-ask", predict: id }));
 onAction("predict", ({ id, index }) => {
-  if (index && (stage.dataset.live || index !== document.body.dataset.scene)) act({ do: "scene", index: Number(index) });
+  if (index && (stateOf(stage).live || index !== document.body.dataset.scene)) act({ do: "scene", index: Number(index) });
   return act({ do: "poll-ask", predict: id });
 });

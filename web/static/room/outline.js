@@ -1,5 +1,5 @@
 // The outline of a room's lesson, and the presenter's choice from it. See server/site/room_outline.go.
-import { all, find } from "./dom.js";
+import { all, find } from "../../lib/dom.js";
 import { findRow, firstPageOf } from "./row-names.js";
 import { act, changed, state } from "./state.js";
 

@@ -1,6 +1,7 @@
 // The poll panel: the question, a viewer's form, the results and the explanation.
+import { all, create, find, setText } from "../../lib/dom.js";
 import { hasMissed, isBallot } from "./ballot-state.js";
-import { all, create, find, part, render, role, say, setText, show, stage } from "./dom.js";
+import { part, render, role, say, show, stage } from "./dom.js";
 import { act, changed, onChange, state } from "./state.js";
 
 /** @typedef {import("./frames.js").Poll} Poll */

@@ -1,6 +1,7 @@
 // The two layouts of the presenter's page. Prepare has every control, and Present only those that a talk
 // needs. They are the same elements: a slot lists, as a selector, those that move into it.
-import { all, button, onAction, role, say, setText } from "./dom.js";
+import { all, setText } from "../../lib/dom.js";
+import { button, onAction, role, say } from "./dom.js";
 import { currentSlide } from "./outline.js";
 import { changed, hasEnded, onChange } from "./state.js";
 import { announce, onAnnouncement, recall, remember } from "./tab-memory.js";
@@ -17,7 +18,7 @@ export const isPresenting = () => recall(memory) === "present" && !hasEnded();
 /** Tells the presenter's page, which may be another window, that Next has been pressed. */
 export const foldPreparation = () => announce(currentSlide()?.dataset.kind === "title" ? "began" : "pressed");
 
-const movable = all("[data-gathers]").flatMap((slot) => (slot.dataset.gathers ?? "").split(", ").flatMap(all).map((element) => {
+const movable = all("[data-gathers]").flatMap((slot) => (slot.dataset.gathers ?? "").split(", ").flatMap((selector) => all(selector)).map((element) => {
   const home = document.createTextNode("");
   element.before(home);
   return { element, slot, home };

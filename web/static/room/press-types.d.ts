@@ -54,7 +54,7 @@ export interface Room {
   refused?: string;
 }
 
-/** What the page shows. See FigureState in ../bridge.js. */
+/** What the page shows. See lib/figure-types.d.ts. */
 export interface Stage {
   ready: boolean;
   playing?: boolean;
@@ -102,7 +102,7 @@ export type Label = { text: string } | { phrase: string; values?: Record<string,
 
 export type Command =
   | RoomCommand
-  | { tell: string }
+  | { tell: import("../../lib/figure-types.js").Command }
   | { goTo: number; animate: boolean }
   | { play: string }
   | { demo: "start" | "skip" | "shop"; step: number }

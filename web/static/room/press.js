@@ -183,6 +183,7 @@ function advanceBallot(talk, poll, ballot) {
  */
 function nextInChoice(talk, choice, { phase, tapped, cards }) {
   if (phase === "playing") return says("room.next.result", { tell: "result" });
+  /** @type {Command[]} */
   const undoTap = phase === "missed" && tapped ? [{ tell: "try-again" }] : [];
   if (!isVoted(talk, choice)) return undoTap.length > 0 ? says("room.next.again", ...undoTap) : leave(talk);
   const { misses } = talk.room;

@@ -1,7 +1,9 @@
 // What the presenter always sees: a timer, what the next press does, and the slide's notes.
+import { all, find, setText } from "../../lib/dom.js";
+import { stateOf, watchState } from "../../lib/figure.js";
 import { showsRoomRun } from "./ballot-state.js";
 import { isPressing, presses, upcoming } from "./clicker.js";
-import { all, button, find, onAction, part, setText, show, stage } from "./dom.js";
+import { button, onAction, part, show, stage } from "./dom.js";
 import { inRounds } from "./guide.js";
 import { currentSlide } from "./outline.js";
 import { isPresenting } from "./present.js";
@@ -34,7 +36,7 @@ function draw() {
   setText(part("upcoming"), words);
   if (!isPressing()) find(".present-tools")?.classList.toggle("needs-key", isDemo);
   drawCount();
-  const key = inRounds() && !slide?.dataset.name ? stage.dataset.phase !== "finished" && stage.dataset.challenge : slide?.dataset.key;
+  const key = inRounds() && !slide?.dataset.name ? stateOf(stage).phase !== "finished" && stateOf(stage).challenge : slide?.dataset.key;
   for (const notes of all(".slide-notes")) show(notes, notes.dataset.key === key);
   show(find(".prompter .notes ol"), !slide?.dataset.name);
   if (slide !== drawnSlide) find(".prompter-notes")?.scrollTo(0, 0);
@@ -43,7 +45,7 @@ function draw() {
 
 if (part("prompter")) {
   onChange(draw);
-  new MutationObserver(draw).observe(stage, { attributeFilter: ["data-mode", "data-caption-time", "data-variant", "data-last-beat", "data-caption-step", "data-phase", "data-shown", "data-behind", "data-live-mode"] });
+  watchState(stage, ["mode", "captionTime", "variant", "lastBeat", "captionStep", "phase", "shown", "behind", "liveMode"], draw);
   setInterval(() => drawTimer(), 1_000);
   onAction("timer", () => {
     remember("started", "");

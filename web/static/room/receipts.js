@@ -1,23 +1,15 @@
 // Keeps the signed receipts of this tab's votes and returns them after each reconnect, which
 // restores any vote that a Redis failover rolled back. Reports the votes that stay lost.
-import { create, part, role, say, setText, show } from "./dom.js";
+import { create, setText } from "../../lib/dom.js";
+import { readSession, receiptsKey, writeSession } from "../../lib/saved.js";
+import { part, role, say, show } from "./dom.js";
 import { onFrame, send } from "./socket.js";
 import { changed, onChange, state } from "./state.js";
 
 const maxReceipts = 8; // a failover loses only the latest votes
-const storageKey = `lockstep-receipts-${document.body.dataset.room}`;
-
-/** @returns {string[]} */
-function load() {
-  try {
-    return sessionStorage.getItem(storageKey)?.split("\n") ?? [];
-  } catch {
-    return []; // storage is blocked
-  }
-}
 
 /** Oldest first. */
-let receipts = load();
+let receipts = readSession(receiptsKey())?.split("\n") ?? [];
 /** @type {Set<string>} The receipts whose votes the server could not restore. */
 const lost = new Set();
 let reconnected = true;
@@ -27,11 +19,7 @@ function keep(receipt) {
   receipts = [...receipts.filter((old) => !lost.has(old)), receipt].slice(-maxReceipts);
   lost.clear(); // the voter has answered again
   changed();
-  try {
-    sessionStorage.setItem(storageKey, receipts.join("\n"));
-  } catch {
-    // The receipts last until the page reloads.
-  }
+  writeSession(receiptsKey(), receipts.join("\n"));
 }
 
 /** @param {string} receipt */

@@ -1,6 +1,8 @@
 // Shows Redis's own words in step with a live picture. The server sends each entry and reply with
 // its position in the trace, and the viewer publishes the position of the picture.
-import { all, find, stage } from "./dom.js";
+import { all, find } from "../../lib/dom.js";
+import { stateOf, watchState } from "../../lib/figure.js";
+import { stage } from "./dom.js";
 
 const maxEntries = 8;
 // A minor entry makes room as if it were older by this many entries.
@@ -23,7 +25,7 @@ function byDispensability(entries) {
 /** Shows the entries that the picture has reached: the latest, and as many others as fit. */
 export function revealLog() {
   if (!log) return;
-  const reached = Number(stage.dataset.position ?? 0);
+  const reached = Number(stateOf(stage).position ?? 0);
   for (const part of all("#live-log [data-position]")) part.hidden = Number(part.dataset.position) > reached;
   const entries = all("#live-log > :not([hidden])");
   for (const [index, entry] of byDispensability(entries).filter((entry) => entry !== entries.at(-1)).entries()) {
@@ -32,6 +34,6 @@ export function revealLog() {
 }
 
 if (log?.parentElement) {
-  new MutationObserver(revealLog).observe(stage, { attributeFilter: ["data-position"] });
+  watchState(stage, ["position"], revealLog);
   new ResizeObserver(revealLog).observe(log.parentElement);
 }

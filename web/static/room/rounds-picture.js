@@ -1,7 +1,9 @@
 // A page of the rounds opens on their first challenge, wherever the room is. Its stage therefore
 // stays hidden until the viewer has the room's run, and a phone votes in the poll's form.
+import { create } from "../../lib/dom.js";
+import { hasState } from "../../lib/figure.js";
 import { onStageChange, showsRoomRun } from "./ballot-state.js";
-import { create, role, say, stage } from "./dom.js";
+import { role, say, stage } from "./dom.js";
 import { onChange, state } from "./state.js";
 
 /** How long the stage may show the previous move while the next one loads. */
@@ -23,13 +25,13 @@ function setPicture(current) {
 function update() {
   const reconnected = wasOffline && state.status === "open";
   wasOffline = state.status !== "open";
-  if ("failed" in stage.dataset) setPicture(false);
+  if (hasState(stage, "failed")) setPicture(false);
   else if (showsRoomRun() || (state.exploring && lockstepViewer.started()) || (state.you.driver && hasPicture())) setPicture(true);
   else if (reconnected) setPicture(false);
   else timer ??= setTimeout(setPicture, graceMs, false);
 }
 
-if ("rounds" in stage.dataset) {
+if (hasState(stage, "rounds")) {
   if (role === "view") stage.before(create("p", { className: "ballot-wait" }, say("room.ballot.watch")));
   onChange(update);
   onStageChange(update);

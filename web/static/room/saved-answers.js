@@ -2,6 +2,7 @@
 // that the lesson page uses. A vote is recorded when its round ends, or when the page closes.
 // The viewer may come back and change it, so it is saved with its round: a class then takes the
 // change for the same answer, and not for a second try.
+import { blockKey, lessonKey, parseSaved, readLocal, readSession, roomKey, writeSession } from "../../lib/saved.js";
 import { role } from "./dom.js";
 import { includes } from "./poll.js";
 import { hasEnded, onChange, state } from "./state.js";
@@ -15,28 +16,26 @@ import { hasEnded, onChange, state } from "./state.js";
  */
 function combine({ lesson, question, parts, part = 0, joiner = "" }, value) {
   if (!parts) return value;
-  const key = `lockstep.room.${document.body.dataset.room}.${lesson}.${question}`;
-  const values = { ...JSON.parse(sessionStorage.getItem(key) ?? "{}"), [part]: value };
-  sessionStorage.setItem(key, JSON.stringify(values));
+  const key = roomKey(lesson, question);
+  const values = { ...parseSaved(readSession(key)), [part]: value };
+  writeSession(key, JSON.stringify(values));
   return Object.keys(values).length === parts ? Object.values(values).filter(Boolean).join(joiner) : "";
 }
 
 /** @param {{round: string, saved: SavedAnswer, value: string}} vote */
 function record({ round, saved, value }) {
   const { local, classes } = lockstepProgress;
-  const prefix = `lockstep.lesson.${saved.lesson}`;
   try {
     const answer = combine(saved, value);
     if (!answer) return;
-    const values = { edition: saved.edition, draft: answer, answer, vote: `${round} ${answer}` };
-    /** @param {string} kind */
-    const key = (kind) => `${prefix}.${kind}.${saved.question}`;
-    const changes = new Map(Object.entries(values).map(([kind, text]) => [key(kind), text]));
+    /** @param {import("../../lib/saved.js").BlockRecord} kind */
+    const key = (kind, id = saved.question) => blockKey(`${saved.lesson}/${id}`, kind);
+    const changes = new Map([[key("edition"), saved.edition], [key("draft"), answer], [key("answer"), answer], [key("vote"), `${round} ${answer}`]]);
     // A class that the viewer joins later needs the answer that this vote replaces.
-    const earlier = local.get(key("edition")) === saved.edition && !local.get(key("vote"))?.startsWith(`${round} `) && local.get(key("answer"));
-    if (earlier && earlier !== answer && !local.get(key("first"))) changes.set(key("first"), earlier);
+    const earlier = readLocal(key("edition")) === saved.edition && !readLocal(key("vote"))?.startsWith(`${round} `) && readLocal(key("answer"));
+    if (earlier && earlier !== answer && !readLocal(key("first"))) changes.set(key("first"), earlier);
     local.commit(changes);
-    if ((saved.required ?? []).every((id) => local.get(`${prefix}.answer.${id}`))) local.commit(new Map([[`${prefix}.done`, "yes"]]));
+    if ((saved.required ?? []).every((id) => readLocal(key("answer", id)))) local.commit(new Map([[lessonKey(saved.lesson, "done"), "yes"]]));
     classes.report();
   } catch { // storage is blocked or full; the vote still counts in the room
   }

@@ -1,6 +1,8 @@
 // Switches the page to another scene. The page carries a template for each scene, so a
 // switch makes no request, however large the audience.
-import { all, find, part, preserveFocus, stage } from "./dom.js";
+import { all, find } from "../../lib/dom.js";
+import { hasState, stateOf } from "../../lib/figure.js";
+import { part, preserveFocus, stage } from "./dom.js";
 import { reload, state } from "./state.js";
 
 const retryMs = 2_000;
@@ -36,8 +38,8 @@ function replaceMarkup(template) {
   }
   for (const selector of stageParts) stage.querySelector(selector)?.replaceChildren(...content.querySelector(selector)?.childNodes ?? []);
   Object.assign(document.body.dataset, { scene, alone });
-  Object.assign(stage.dataset, { run, scenario, seed, start });
-  delete stage.dataset.captionTime;
+  Object.assign(stateOf(stage), { run, scenario, seed, start });
+  delete stateOf(stage).captionTime;
   document.title = pageTitle ?? "";
   find("#play-title")?.replaceChildren(title ?? "");
   find("#embed-html")?.setAttribute("data-title", title ?? "");
@@ -71,7 +73,7 @@ let switchedBeforeStart = false;
  */
 export function enterRoomScene(retry) {
   if (inRoomScene()) return true;
-  if (!inRoomTopic() || "rounds" in stage.dataset || sceneTemplate()?.hasAttribute("data-rounds")) { // the rounds have their own stage
+  if (!inRoomTopic() || hasState(stage, "rounds") || sceneTemplate()?.hasAttribute("data-rounds")) { // the rounds have their own stage
     reload();
     return false;
   }

@@ -1,7 +1,9 @@
 // The results of the class's votes in the rounds: a phone's verdict after each win, and the scores at the end.
 // See server/site/room_score.go.
+import { all, create, find } from "../../lib/dom.js";
+import { stateOf } from "../../lib/figure.js";
 import { isBallot, showsRoomRun } from "./ballot-state.js";
-import { all, create, find, render, role, say, show, stage } from "./dom.js";
+import { render, role, say, show, stage } from "./dom.js";
 import { roomURL } from "./socket.js";
 import { changed, onChange, state } from "./state.js";
 
@@ -61,7 +63,7 @@ const verdict = create("div", { className: "score-verdict", role: "status", hidd
 const total = find(".ending-score") ?? create("div", { className: "ending-score" });
 
 function draw() {
-  const { phase, challenge } = stage.dataset;
+  const { phase, challenge } = stateOf(stage);
   const isOver = !state.exploring && showsRoomRun() && !isBallot(state.room.poll);
   const won = isOver && (phase === "finished" || (phase === "solved" && role === "view"));
   const win = `${challenge} ${state.room.screen?.restarts ?? 0}`;

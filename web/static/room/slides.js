@@ -1,6 +1,8 @@
 // The slides of a room's lesson: which one is shown, its heading, and the size of its
 // text. See server/site/room_slides.go.
-import { all, button, find, part, role, setText, show, stage } from "./dom.js";
+import { all, find, setText } from "../../lib/dom.js";
+import { stateOf } from "../../lib/figure.js";
+import { button, part, role, show, stage } from "./dom.js";
 import { currentSlide, isChosen, slides } from "./outline.js";
 import { inRoomTopic, onScene } from "./scene.js";
 import { onChange, state } from "./state.js";
@@ -65,7 +67,7 @@ function draw() {
   drawn = key;
 }
 
-if (!stage.dataset.live) {
+if (!stateOf(stage).live) {
   onChange(draw);
   onScene(draw);
 }

@@ -1,7 +1,9 @@
 // Describes the talk, the room and the stage as plain data, for press.js and position.js.
+import { find } from "../../lib/dom.js";
+import { stateOf } from "../../lib/figure.js";
 import { cardsOnStage, fullName, isBallot, missesIn, optionsOf } from "./ballot-state.js";
 import { demoLock, refusedDemo, shopReturn, wasTried } from "./demo.js";
-import { find, stage } from "./dom.js";
+import { stage } from "./dom.js";
 import { captionTime, inRounds, inShop, isVariant } from "./guide.js";
 import { liveState } from "./live.js";
 import { currentSlide, idOf, isChosen, showsText } from "./outline.js";
@@ -14,7 +16,7 @@ import { inWhatIf } from "./what-if.js";
 /** @typedef {import("./press-types.js").Room} Room */
 /** @typedef {import("./press-types.js").Stage} Stage */
 
-export const viewerReady = () => stage.dataset.captionTime !== undefined && stage.dataset.mode !== "waiting";
+export const viewerReady = () => stateOf(stage).captionTime !== undefined && stateOf(stage).mode !== "waiting";
 
 /** @returns {Step[]} in the order of steps() */
 const describeSteps = () => steps().map(({ row, question, ...step }) => ({
@@ -38,10 +40,10 @@ function describeRoom(list) {
     time: head?.t,
     poll,
     ballot: poll && isBallot(poll) ? optionsOf(poll).map((option) => ({ key: option.key, name: fullName(option) })) : undefined,
-    misses: inRounds() && !showsText() ? missesIn(stage.dataset.challenge) : [],
+    misses: inRounds() && !showsText() ? missesIn(stateOf(stage).challenge) : [],
     asked: own?.asked ?? [],
     audience: here,
-    task: Boolean(screen?.task) && !inExtraScene() && !stage.dataset.live,
+    task: Boolean(screen?.task) && !inExtraScene() && !stateOf(stage).live,
     incomplete: isIncomplete(),
     tried: list.filter(({ kind, row }) => kind === "demo" && wasTried(row)).map(({ row }) => row),
     demoLock: demoLock(),
@@ -51,7 +53,7 @@ function describeRoom(list) {
 
 /** @returns {Stage} */
 function describeStage() {
-  const { mode, lastBeat, shown, captionStep = 0, challenge = "", phase = "", moves, live } = stage.dataset;
+  const { mode, lastBeat, shown, captionStep = 0, challenge = "", phase = "", moves, live } = stateOf(stage);
   const scrubber = /** @type {HTMLInputElement | null} */ (find("[data-part=scrubber]"));
   return {
     ready: Boolean(live) || showsText() || viewerReady(),

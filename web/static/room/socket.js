@@ -1,5 +1,6 @@
 // The room's WebSocket: commands, liveness checks and reconnection. Text frames are JSON.
 // Binary frames carry events for the viewer.
+import { emit } from "../../lib/events.js";
 import { role } from "./dom.js";
 
 /** @typedef {import("./frames.js").Frame} Frame */
@@ -95,7 +96,7 @@ export function connect() {
   url.searchParams.set("build", document.body.dataset.build ?? "");
   if (missing) url.searchParams.set("rejoin", "1"); // so that retries do not count as guessed codes
   const ws = socket = new WebSocket(url);
-  dispatchEvent(new CustomEvent("lockstep-socket", { detail: ws })); // for ../proxy.js
+  emit(window, "lockstep-socket", ws); // for ../proxy/main.js
   ws.binaryType = "arraybuffer";
   lastFrameAt = performance.now();
   silent = stable = 0;

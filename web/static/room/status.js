@@ -1,5 +1,6 @@
 // The status line, and a viewer's buttons.
-import { button, find, onAction, part, role, say, setPressed, setText, show } from "./dom.js";
+import { find, setText } from "../../lib/dom.js";
+import { button, onAction, part, role, say, setPressed, show } from "./dom.js";
 import { act, hasEnded, onChange, state } from "./state.js";
 
 function statusText() {

@@ -1,5 +1,6 @@
 // What this tab knows about the lecture. It survives a reload, and is forgotten when the presenter starts over.
 // The presenter's page and the projector are two tabs, and either takes presses, so they share some of it.
+import { readSession, roomKey, writeSession } from "../../lib/saved.js";
 import { changed, state } from "./state.js";
 
 /** @typedef {string | {lasting: string}} Name A lasting value also survives starting over. */
@@ -7,10 +8,8 @@ import { changed, state } from "./state.js";
 /** @type {Map<string, string>} For a browser that blocks storage. */
 const memory = new Map();
 
-const prefix = `lockstep.room.${document.body.dataset.room}`;
-
 /** @param {Name} name */
-const keyOf = (name) => (typeof name === "string" ? `${prefix}.${name}.${state.room.screen?.restarts ?? 0}` : `${prefix}.${name.lasting}`);
+const keyOf = (name) => (typeof name === "string" ? roomKey(name, state.room.screen?.restarts ?? 0) : roomKey(name.lasting));
 
 /**
  * @param {Name} name
@@ -18,22 +17,13 @@ const keyOf = (name) => (typeof name === "string" ? `${prefix}.${name}.${state.r
  */
 export function remember(name, value) {
   memory.set(keyOf(name), value);
-  try {
-    sessionStorage.setItem(keyOf(name), value);
-  } catch { // the value lasts until the page reloads
-  }
+  writeSession(keyOf(name), value);
 }
 
 /** @param {Name} name */
-export function recall(name) {
-  try {
-    return memory.get(keyOf(name)) ?? sessionStorage.getItem(keyOf(name)) ?? "";
-  } catch {
-    return "";
-  }
-}
+export const recall = (name) => memory.get(keyOf(name)) ?? readSession(keyOf(name)) ?? "";
 
-const otherTabs = new BroadcastChannel(prefix);
+const otherTabs = new BroadcastChannel(roomKey());
 
 /** @type {((event: string) => void)[]} */
 const listeners = [];

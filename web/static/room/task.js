@@ -1,6 +1,9 @@
 // Exercises and challenges in a room. Viewers work in a frame, so they stay connected. The
 // server grades their attempts, and the owner's pages poll for the totals.
-import { addPanel, create, find, onAction, part, render, role, say, setText, show, stage } from "./dom.js";
+import { create, find, setText } from "../../lib/dom.js";
+import { onEvent } from "../../lib/events.js";
+import { stateOf } from "../../lib/figure.js";
+import { addPanel, onAction, part, render, role, say, show, stage } from "./dom.js";
 import { leaveExtraScene } from "./navigation.js";
 import { inExtraScene } from "./scene.js";
 import { home, roomURL } from "./socket.js";
@@ -61,7 +64,7 @@ function instructions({ title, ask = "" }) {
 }
 
 function drawSlide() {
-  const needsStage = inExtraScene() || state.exploring || state.room.poll?.predict || (stage.dataset.live && role === "drive");
+  const needsStage = inExtraScene() || state.exploring || state.room.poll?.predict || (stateOf(stage).live && role === "drive");
   show(slide, name && !needsStage);
   render(slide, [task?.title, task?.ask], () => (task ? instructions(task) : []));
 }
@@ -192,8 +195,7 @@ if (role === "view") {
   onAction("task-close", () => workspace.close());
   onAction("task-offer", () => submit(!task?.offered));
   workspace.onkeydown = (event) => event.stopPropagation(); // the stage's keys are off
-  addEventListener("lockstep-attempt", (event) => {
-    const { detail } = /** @type {CustomEvent<TaskAttempt>} */ (event);
+  onEvent(window, "lockstep-attempt", (detail) => {
     if (detail.challenge !== name) return;
     attempt = detail;
     submit();

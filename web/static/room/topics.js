@@ -1,5 +1,6 @@
 // The presenter's controls for a whole lecture: another lesson, a restart and the class.
-import { all, onAction, part, show } from "./dom.js";
+import { all } from "../../lib/dom.js";
+import { onAction, part, show } from "./dom.js";
 import { addressOf, isChosen, slides } from "./outline.js";
 import { post } from "./socket.js";
 import { act, hasEnded, onChange, onUpdate, report } from "./state.js";

@@ -1,7 +1,9 @@
 // Reloads the page when it connects to a server of another build, whose room it might draw wrongly.
 // While two builds run side by side, the reload may reach the same one again. A tab therefore reloads
 // only once for each build, and after that asks its user.
-import { create, find, part, say, show } from "./dom.js";
+import { create, find } from "../../lib/dom.js";
+import { readSession, roomKey, writeSession } from "../../lib/saved.js";
+import { part, say, show } from "./dom.js";
 import { hasUnsentVote } from "./poll.js";
 import { onClose, onFrame } from "./socket.js";
 import { onChange, reload, state } from "./state.js";
@@ -11,14 +13,8 @@ let otherBuild = "";
 
 /** Records a reload for that build, and reports whether it is the first. */
 function claimReload() {
-  const key = `lockstep.room.${document.body.dataset.room}.build.${otherBuild}`;
-  try {
-    if (sessionStorage.getItem(key)) return false;
-    sessionStorage.setItem(key, "reloaded");
-    return true;
-  } catch { // without storage, nothing would end a loop
-    return false;
-  }
+  const key = roomKey("build", otherBuild);
+  return !readSession(key) && writeSession(key, "reloaded"); // without storage, nothing would end a loop
 }
 
 /** Recorded votes and typed drafts survive a reload, but these do not. */

@@ -1,6 +1,10 @@
 // A minimal browser for the real progress scripts. The test supplies `send` and `randomByte`.
-/* global lockstepProgress, send, randomByte */
-Object.assign(globalThis, lockstepProgress, {
+/* global send, randomByte */
+import { entries } from "../../../../web/static/progress/entries.js";
+import { local } from "../../../../web/static/progress/local.js";
+import { sync } from "../../../../web/static/progress/sync.js";
+
+Object.assign(globalThis, { entries, local, sync }, {
   quota: Infinity,
   network: "up", // or "down", or "drops-replies"
   inFlight: [], // functions to run before each of the next replies arrives
@@ -16,13 +20,14 @@ Object.assign(globalThis, lockstepProgress, {
   draft: "lockstep.draft.own",
   lesson: "lockstep.lesson.锁",
   type(text) {
-    const { local, draft } = globalThis;
+    const { draft } = globalThis;
     local.saveDraft(draft, local.drafts(draft).slice(0, 1), text);
   },
-  drafts: () => lockstepProgress.local.drafts(globalThis.draft).sort().join(),
+  drafts: () => local.drafts(globalThis.draft).sort().join(),
 });
 
-lockstepProgress.host = {
+// Stands in for host.js.
+export const host = {
   notify() {},
   async post(action, body, token = "") {
     if (globalThis.network === "down") throw new Error("offline");

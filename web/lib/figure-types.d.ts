@@ -1,0 +1,99 @@
+// A figure's data attributes and commands. web/contract_test.go compares them with the viewer and the templates.
+
+/** What the viewer publishes. Times are simulated microseconds, a run is a link, and "" marks a flag. */
+interface ViewerState {
+  mode?: "loading" | "paused" | "playing" | "waiting" | "ended";
+  shown?: string; // the run on a stage
+  running?: string; // a program's running lines and their clients, such as "12 A B,15 C"
+  variant?: string; // the run that a lesson's scene shows in place of its own
+  stop?: string; // the number of the stop at which a guided scene is, or to which it is playing
+  lastStop?: ""; // that is its last one
+  rest?: string; // for how many milliseconds automatic playback stays there
+  step?: string; // from 0 to 5 while the picture lists Redlock's steps
+  asking?: string; // the id of the open prediction
+  underway?: ""; // a step plays whose caption is not due yet
+  finished?: ""; // the home page's scene has ended
+
+  deciding?: ""; // it is playing toward the outcome
+  decided?: ""; // playback has reached it
+  answer?: string; // the class of the answer to the last fault
+  goesOn?: ""; // the run continues after that answer
+  story?: "grows" | "offered" | "rests"; // see wasm/stage/story.go
+  replay?: ""; // written whenever a replay starts
+  tab?: string; // the open view
+  branched?: ""; // the run is not the scenario's default
+  comparing?: ""; // two runs are shown
+  upgraded?: ""; // the link came from an earlier release
+  shop?: string; // the shop's setup
+  shopHint?: string; // the key of its hint
+  told?: string; // the tone of its caption
+
+  challenge?: string; // the one that is being played, as SLUG/ID
+  phase?: "waiting" | "browsing" | "playing" | "missed" | "solved" | "watched" | "finished"; // see wasm/stage/challengepanel.go
+  moves?: string; // the number of actions in the shown run
+  moment?: string; // the index of the moment at the playhead, or -1
+
+  captionTime?: string; // in a room, the time that the caption describes; -1 if the run is not the lesson's
+  captionStep?: string; // in a room, the one of Redlock's steps that the playhead is at or on its way to
+  lastBeat?: "true" | "false"; // in a room, whether the last beat has been told
+  change?: string; // in a room, the faults of a "what if", in words
+  behind?: ""; // a live picture has yet to show the latest event
+  position?: string; // how far that picture has come in the demo's log
+}
+
+/** What the templates write. */
+interface ServedState {
+  run?: string;
+  scenario?: string; // only on a stage
+  seed?: string;
+  start?: string;
+  detail?: string; // the kind of picture
+  chart?: string; // the frame of its time chart
+  compare?: string; // the changes that make a second run
+  label?: string;
+  compareLabel?: string;
+  autoplay?: "";
+  rounds?: "";
+  live?: string; // the kind of a live room
+  prediction?: string; // the id of a live demo's prediction
+  offline?: string; // its words for a failed request
+}
+
+/** What scripts write, for each other, the viewer and the stylesheets. */
+interface ScriptState {
+  failed?: ""; // the viewer could not start
+  lanes?: "played" | "whole"; // see static/boot/lanes.js
+  auto?: ""; // it plays by itself
+  unanswered?: ""; // it has a prediction that is not marked yet
+  keyboard?: ""; // the last input was a key
+  settling?: ""; // a challenge's phase has just changed
+  hasStrips?: "";
+  sheet?: "before" | "moved"; // the strips show another run than the attempt
+  blame?: string; // the line and time of the command that failed a check
+  exploreFaults?: string;
+  exploreGoal?: string;
+  telling?: string; // in a room, the kind of caption: events, author, steps or beats
+  whatIf?: ""; // a room has left the lesson's run
+  inShop?: "";
+  taps?: string; // the targets that a live picture offers
+  liveMode?: string;
+}
+
+export type FigureState = ViewerState & ServedState & ScriptState;
+
+export type Flag = { [Name in keyof FigureState]-?: FigureState[Name] extends "" | undefined ? Name : never }[keyof FigureState];
+
+/** What a button's data-do, or a script, can tell a figure to do. */
+export type Command =
+  // any figure: wasm/viewer/keys.go
+  | "play" | "step" | "back" | "next" | "restart"
+  // a guided scene: wasm/course
+  | "continue" | "previous" | "details" | "hold" | "resume" | "conclude" | "replay-change" | `step ${number}`
+  // a stage: wasm/stage/input.go
+  | "event" | "earlier" | "verdict" | "evidence" | "zoom-in" | "zoom-out" | "fit" | "fold" | "pan" | "middle"
+  | "hands" | "thing" | "offer" | "amount" | "other" | "menu-back" | "tap" | "remove-fault"
+  | "branch" | "branch-menu" | "rename" | "delete" | "undo" | "redo" | "compare" | "compare-to" | "compare-end" | "difference"
+  | "share" | "copy" | "params" | "seed" | "tab" | "view" | "tab-step" | "keys" | "play-step" | "show-step"
+  | "failure" | "start-over" | "experiment" | "fencing" | "setup" | "watchdog" | "reopen"
+  // a challenge: wasm/stage/challengemoves.go
+  | "card" | "adjust" | "moment" | "challenge" | "result" | "replay" | "try-again" | "solution" | "finish";

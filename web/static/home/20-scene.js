@@ -1,9 +1,0 @@
-// Reports the width of the home page's scene so the viewer can choose a layout.
-(() => {
-  "use strict";
-
-  const picture = document.querySelector(".home-picture");
-  if (!picture) return;
-
-  lockstepViewer.onStart(() => new ResizeObserver(() => lockstepViewer.send("width", picture, picture.clientWidth)).observe(picture));
-})();

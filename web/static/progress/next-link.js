@@ -1,0 +1,39 @@
+// Points a page's link at the learner's next step.
+//
+//   data-next-step   on the link holds the course's steps
+//   data-after       names the step that the link ends, which is therefore never next
+//   data-step        on a descendant takes the step's "kind" or "title"; a link without any takes its label
+import { onEvent, onProgress } from "../../lib/events.js";
+import { lessonKey } from "../../lib/saved.js";
+import { local } from "./local.js";
+import { steps } from "./next-step.js";
+
+export function setUpNextLink() {
+  const link = document.querySelector(/** @type {"a"} */ ("a[data-next-step]"));
+  if (!link) return;
+  /** @type {CourseSteps} */
+  const course = JSON.parse(link.dataset.nextStep ?? "");
+
+  const update = () => {
+    const step = steps.next(course, link.dataset.after);
+    const [kind, title] = ["kind", "title"].map((name) => link.querySelector(`[data-step=${name}]`));
+    link.href = step.href;
+    if (!title) link.textContent = step.label;
+    kind?.replaceChildren(step.kind);
+    title?.replaceChildren(step.title);
+    title?.setAttribute("lang", step.lang ?? document.documentElement.lang);
+  };
+  update();
+  onProgress(update);
+  onEvent(window, "lockstep-solved", update);
+
+  // The overview is also done once its reader has reached the end.
+  if (!link.closest("main[data-overview]")) return;
+  new IntersectionObserver((entries) => {
+    if (!entries.some((entry) => entry.isIntersecting)) return;
+    try {
+      local.commit(new Map([[lessonKey(link.dataset.after, "done"), "yes"]]));
+    } catch { // storage is disabled or full, which the lesson has already reported
+    }
+  }).observe(link);
+}

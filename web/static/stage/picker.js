@@ -1,0 +1,45 @@
+// Search in the scenario picker. Every word must occur in a scenario's name, text or group.
+
+export function setUpPicker() {
+  const picker = document.getElementById("scenarios");
+  const search = picker?.querySelector("input");
+  if (!picker || !search) return;
+
+  /** @returns {HTMLAnchorElement | null} */
+  const firstMatch = () => picker.querySelector("li:not([hidden]) a");
+
+  // The autofocus attribute is blocked in an embedded page.
+  picker.addEventListener("toggle", () => {
+    if (picker.checkVisibility()) search.focus({ preventScroll: true });
+  });
+
+  search.addEventListener("input", () => {
+    const words = search.value.toLowerCase().split(/\s+/);
+    for (const group of picker.querySelectorAll("section")) {
+      for (const item of group.querySelectorAll("li")) {
+        const text = `${item.dataset.id} ${item.textContent} ${group.querySelector("h2")?.textContent}`.toLowerCase();
+        item.hidden = !words.every((word) => text.includes(word));
+      }
+      group.hidden = !group.querySelector("li:not([hidden])");
+    }
+    picker.querySelector(".no-match")?.toggleAttribute("hidden", firstMatch() !== null);
+  });
+
+  search.addEventListener("keydown", (event) => {
+    if (event.key === "Enter" && !event.isComposing && search.value.trim()) firstMatch()?.click();
+  });
+
+  // A link to a group, such as /play#redlock, opens the picker there.
+  /** @param {string} hash */
+  const openAt = (hash) => {
+    const linked = document.getElementById(hash.slice(1));
+    if (!linked || !picker.contains(linked)) return false;
+    picker.showPopover();
+    linked.scrollIntoView();
+    return true;
+  };
+  openAt(location.hash);
+  for (const link of document.querySelectorAll(/** @type {"a"} */ (".site-nav a"))) {
+    link.addEventListener("click", (event) => openAt(link.hash) && event.preventDefault());
+  }
+}
