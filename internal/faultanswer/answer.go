@@ -1,9 +1,8 @@
 // Package faultanswer answers a fault with its outcome and one reason.
 //
 // Damage needs five links: (1) a client works under the lock, (2) it loses the lock, (3) a rival
-// acquires it, (4) both write, and (5) the resource accepts both writes. A lock is lost when enough
-// running nodes lack its key to grant it again, so a crash alone loses nothing. The first case
-// that applies is the answer:
+// acquires it, (4) both write, and (5) the resource accepts both writes. Package lockloss decides link 2.
+// The first case that applies is the answer:
 //
 //   - [Damaged]: damage follows the fault. The reason is how link 2 came about.
 //   - [Stopped]: no client can acquire the lock again.
@@ -50,6 +49,7 @@ func Of(c phrase.Catalog, events []*trace.Event) (wire.Explanation, bool) {
 		x.Headline, x.Reason = r.headline(f), verdict.Join(c, f.reason, r.note(f))
 	}
 	x.Hint, x.HintWho = r.hint(f)
+	x.Faults = listFaults(r.faultsBehind(f))
 	return x, true
 }
 
@@ -61,6 +61,10 @@ func OrVerdict(c phrase.Catalog, events []*trace.Event, v verdict.Verdict) wire.
 	x := wire.Explanation{Headline: v.Headline, Reason: v.FirstCause(), Seq: max(len(events)-1, 0)}
 	if i := slices.IndexFunc(events, because.IsDamage); i >= 0 {
 		x.Reason = verdict.Join(c, x.Reason, unfenced(c, events, events[i]))
+	}
+	if v.FirstCause() != "" && len(events[0].Clients) <= 2 && !events[0].HasTraffic() { // other runs have no story
+		why := because.Of(events)
+		x.Faults = listFaults(append(NamedFaults(events, &why), events[max(lastIndex(events, isAction), 0)]))
 	}
 	if i := lastIndex(events, affectsVerdict); i >= 0 {
 		x.Seq = max(i, v.Seq)

@@ -28,6 +28,9 @@ func (r *run) beforeLoss(change *trace.Event) finding {
 		return finding{spare, r.say("spare."+key, "who", change.Who, "nodes", r.names(voter)), change}
 	}
 	switch {
+	case len(r.nodes) > 1 && removesKeys(change) && slices.Contains(r.nodes, trace.NodeID(change.Who)) && r.turnAt(change, "") != nil:
+		next := r.first(change, r.end, func(e *trace.Event) bool { return e != change && e.Kind != trace.ClockSet && e.Kind != trace.Expire })
+		return r.onQuorum(cmp.Or(next, r.end)) // by then, a jump has expired its keys
 	case !slices.Contains(known, change.What) || len(clients) > 1 || slices.Contains(hit, r.start.Resources[0].ID):
 	case len(clients) == 1:
 		return r.onClient(change, clients[0])
@@ -76,6 +79,8 @@ func (r *run) onClient(change *trace.Event, who string) finding {
 	case t.open || t.loss != nil:
 	case t.end.Kind == trace.Fault:
 		return r.onCrashedHolder(t)
+	case t.claim.At(t.end).Serving < r.need: // its key is on nodes that are down, or was lost with them
+		return finding{inTime, r.say("finished.outage", "who", who), t.end}
 	case t.end.Why == "":
 		if f := r.renewal(t); f.at != nil {
 			return f
@@ -119,6 +124,9 @@ func (r *run) renewal(t *turn) finding {
 	if t.end.T <= deadline || r.first(t.hold, t.end, func(e *trace.Event) bool { return e.Kind == trace.Extend && e.Who == t.who }) == nil {
 		return finding{}
 	}
+	if t.claim.At(t.end).Serving < r.need {
+		return finding{}
+	}
 	if r.interrupted(t) {
 		return finding{inTime, r.say("renewed.interrupted", "who", t.who), t.end}
 	}
@@ -153,7 +161,7 @@ func (r *run) onQuorum(change *trace.Event) finding {
 	key, who, lacking := "majority.up", "", 0
 	if t != nil && t.loss == nil {
 		at = r.nextRefusal(t, change)
-		key, who, lacking = "majority.keys", t.who, len(r.withoutKey(t, at))
+		key, who, lacking = "majority.keys", t.who, len(t.claim.At(at).Vacant)
 		if r.start.Engine == "" && !t.open { // a live session shows its answer at the end, after the release
 			key = "majority.kept"
 		}
@@ -171,13 +179,18 @@ func (r *run) onQuorum(change *trace.Event) finding {
 	return finding{kind: idle, at: change}
 }
 
-// riskedBy counts the lock's nodes that have had, up to e, a crash that could have lost a key.
+// removesKeys reports whether a fault can cost a running node its keys.
+func removesKeys(f *trace.Event) bool {
+	return f.What == trace.WhatFlush || f.What == trace.WhatEvict || f.What == trace.WhatClock && f.Offset > 0
+}
+
+// riskedBy counts the lock's nodes that have had, up to e, a fault that could have lost a key.
 func (r *run) riskedBy(e *trace.Event) (count int) {
 	for _, n := range r.start.Nodes {
 		risks := func(f *trace.Event) bool {
 			keeps := f.Data == trace.DataKeep || f.Data == trace.DataPolicy && n.Fsync == trace.FsyncAlways
 			crash := f.What == trace.WhatCrash && !keeps || f.What == trace.WhatRestart && f.Data == trace.DataLose
-			return isChange(f) && f.Who == string(n.ID) && crash
+			return isChange(f) && f.Who == string(n.ID) && (crash || removesKeys(f))
 		}
 		if f := r.first(r.start, r.end, risks); f != nil && f.Seq <= e.Seq && slices.Contains(r.nodes, n.ID) {
 			count++

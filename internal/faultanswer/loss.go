@@ -18,6 +18,7 @@ import (
 // none if the trace shows no cause.
 func (r *run) howLost(t *turn, shown *trace.Event) []clause {
 	causes := because.Causes(r.events, &because.Why{Events: []*trace.Event{shown}})
+	t.blamed = faultsIn(r.events, causes, shown.T)
 	causes = slices.DeleteFunc(causes, func(c because.Cause) bool { return c.Who == r.other(t.who) })
 	cause := causeOfLoss(t, causes)
 	loss := r.lossClause(t, shown, cause, causes)
@@ -33,7 +34,7 @@ func (r *run) howLost(t *turn, shown *trace.Event) []clause {
 
 // lossClause words the cause of a turn's loss. It returns the zero clause if it cannot.
 func (r *run) lossClause(t *turn, shown *trace.Event, cause because.Cause, causes []because.Cause) clause {
-	s, free := r.states.At(t.loss), r.withoutKey(t, t.loss)
+	s, free := r.states.At(t.loss), t.claim.At(t.loss).Vacant
 	say := func(key string, nodes ...trace.NodeID) clause { return clause{key: key, who: t.who, nodes: nodes} }
 	watchdog := func(did diagnosis.Renewal) bool {
 		return slices.ContainsFunc(causes, func(c because.Cause) bool { return c.Kind == string(did) })
@@ -237,6 +238,8 @@ func (r *run) absence(t *turn) string {
 	switch phase := r.phase(who, t.end); {
 	case who == "":
 		key = "alone"
+	case !t.free:
+		key = "few-vacant"
 	case r.first(t.loss, t.end, refusedByTyped) != nil:
 		key = "typed"
 	case phase == trace.PhaseGaveUp:

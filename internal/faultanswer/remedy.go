@@ -58,7 +58,7 @@ func (r *run) healsPartitionOf(s *availability.State) bool {
 // savedByFsync returns the nodes that have restarted with a turn's key by the start of a state, because
 // they sync every write. It returns nil unless a rival could have acquired the lock otherwise.
 func (r *run) savedByFsync(t *turn, s *availability.State) []trace.NodeID {
-	vacant := r.withoutKey(t, s.Since)
+	vacant := t.claim.At(s.Since).Vacant
 	saved := slices.DeleteFunc(r.restarted(s.Up(r.voters(s)), t.hold, s.Since), func(id trace.NodeID) bool {
 		syncs := slices.ContainsFunc(r.start.Nodes, func(n trace.NodeInfo) bool { return n.ID == id && n.Fsync == trace.FsyncAlways })
 		return !syncs || slices.Contains(vacant, id)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/lockloss"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 )
@@ -15,8 +16,15 @@ type turn struct {
 	hold, end *trace.Event
 	open      bool             // the trace ends first
 	sent      *trace.Event     // the sending of its write, or nil
-	loss      *trace.Event     // from here on, enough running nodes would grant the lock again; or nil
 	leases    []*history.Lease // the copies of its key
+	claim     lockloss.Claim
+
+	// loss is the event that the answer blames: the one that made the lock free or, if a running node cost
+	// the holder its quorum but the lock never became free, that one. It is nil if there is neither.
+	loss *trace.Event
+	free bool
+
+	blamed []*trace.Event // the faults behind the loss, once [run.howLost] has explained it
 }
 
 // readTurns finds the turns, and reports whether each has its own key and includes its write.
@@ -37,7 +45,11 @@ func (r *run) readTurns(h *history.History) bool {
 		}
 		delete(leases, t.hold.Token)
 		r.findEnd(t)
-		r.findLoss(t)
+		t.claim = lockloss.Claim{States: r.states, Nodes: r.nodes, Need: r.need, Copies: lockloss.CopiesOf(t.leases...)}
+		lost := t.claim.Loss(t.hold, t.end)
+		if t.loss, t.free = lost.Free, lost.Free != nil; !t.free && lost.Quorum != nil && lost.Quorum.What != trace.WhatCrash {
+			t.loss = latest(lost.Quorum, t.hold)
+		}
 		r.turns = append(r.turns, t)
 	}
 	return !slices.ContainsFunc(r.turns, r.commitsLater)
@@ -76,35 +88,6 @@ func (r *run) findEnd(t *turn) {
 	if t.end == nil {
 		t.end, t.open = r.end, true
 	}
-}
-
-func (r *run) findLoss(t *turn) {
-	moments := []*trace.Event{t.hold}
-	for _, l := range t.leases {
-		if l.End != nil && t.covers(l.End.Event) {
-			moments = append(moments, l.End.Event)
-		}
-	}
-	for _, s := range r.states.From(t.hold) {
-		if t.covers(s.Since) {
-			moments = append(moments, s.Since)
-		}
-	}
-	slices.SortFunc(moments, bySeq)
-	for _, e := range moments {
-		if len(r.withoutKey(t, e)) >= r.need {
-			t.loss = e
-			return
-		}
-	}
-}
-
-// withoutKey returns the running nodes that grant the lock and lack a turn's key just after e.
-func (r *run) withoutKey(t *turn, e *trace.Event) []trace.NodeID {
-	s := r.states.At(e)
-	return slices.DeleteFunc(s.Up(r.voters(s)), func(id trace.NodeID) bool {
-		return slices.ContainsFunc(t.leases, func(l *history.Lease) bool { return l.Node == id && l.Covers(e) })
-	})
 }
 
 func (t *turn) covers(e *trace.Event) bool { return t.hold.Seq <= e.Seq && e.Seq <= t.end.Seq }

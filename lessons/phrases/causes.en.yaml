@@ -1,5 +1,6 @@
 # Why a client could not acquire or renew its lock.
 verdict.cause.no-quorum: "That left {who} with {n} of {total} nodes, and the lock needs a quorum of {need}."
+verdict.missed-quorum: "The quorum is {need} nodes, and no attempt got more than {n}."
 verdict.cause.few-replicas: "With {nodes} down, {with} had too few replicas."
 verdict.cause.few-replicas.partition: "A partition separated {with} from {nodes}, which left it too few replicas."
 verdict.cause.few-replicas.promote: "{with} had been promoted at {t}, and {nodes} had not yet become its replica."

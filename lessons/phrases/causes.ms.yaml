@@ -1,5 +1,6 @@
 # Why a client could not acquire or renew its lock.
 verdict.cause.no-quorum: "{who} hanya dapat menghubungi {n} daripada {total} nod, sedangkan kunci itu memerlukan kuorum {need} nod."
+verdict.missed-quorum: "Kuorumnya {need} nod, tetapi tiada percubaan mendapat lebih daripada {n}."
 verdict.cause.few-replicas: "{nodes} tidak berfungsi, jadi {with} tidak mempunyai replika yang cukup."
 verdict.cause.few-replicas.partition: "Pemisahan rangkaian memutuskan {with} daripada {nodes}, jadi replikanya tidak cukup."
 verdict.cause.few-replicas.promote: "{with} dinaikkan menjadi induk pada {t}, dan {nodes} belum menjadi replikanya."

@@ -1,5 +1,6 @@
 # Why a client could not acquire or renew its lock.
 verdict.cause.no-quorum: "{total} 个节点中 {who} 只能访问 {n} 个，而加锁需要半数以上，即 {need} 个。"
+verdict.missed-quorum: "加锁需要 {need} 个节点同意，而每次尝试最多只得到 {n} 个。"
 verdict.cause.few-replicas: "{nodes} 宕机后，{with} 的从节点数量不足。"
 verdict.cause.few-replicas.partition: "网络分区隔开了 {with} 和 {nodes}，{with} 的从节点数量因此不足。"
 verdict.cause.few-replicas.promote: "{with} 在 {t} 才提升为主节点，{nodes} 还没有成为它的从节点。"

@@ -21,11 +21,11 @@ type runExplanation struct {
 }
 
 func explainRun(say phrase.Catalog, lang string, events []*trace.Event) runExplanation {
-	const width, height = 400, 220
+	const width, height = 400, 260
 	v := verdict.Judge(say, events)
 	x := runExplanation{Why: words.Unbroken(v.Why), Promise: v.Promise, Evidence: evidence.Of(say, events)}
 	if timechart.HasStory(events[0]) {
-		story := timechart.VerdictStory(say, timechart.Run{Events: events, Answer: faultanswer.OrVerdict(say, events, v)}, v.At)
+		story := timechart.VerdictStory(say, timechart.Run{Events: events, Answer: faultanswer.ForVerdict(say, events, v)}, v.At)
 		x.Story = template.HTML(story.Picture(width, height, draw.Options{Lang: lang, ID: "run-story"}).SVG())
 	}
 	return x

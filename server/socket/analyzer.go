@@ -132,6 +132,14 @@ func (an *analyzer) verdict(link, lang string, t runs.Trace) judgment {
 	return v
 }
 
+// answerFor removes from an answer what the sender of a request cannot read.
+func answerFor(q *wire.Ask, x wire.Explanation) wire.Explanation {
+	if !q.Faults {
+		x.Faults = ""
+	}
+	return x
+}
+
 // unbroken keeps an answer's numbers on the same line as their units.
 func unbroken(x wire.Explanation) wire.Explanation {
 	x.Headline, x.Reason = words.Unbroken(x.Headline), words.Unbroken(x.Reason)
@@ -240,9 +248,9 @@ func (c *conn) sendVerdict(ctx context.Context, q *wire.Ask) {
 	}
 	reply := wire.Verdict{ID: q.ID, Outcome: v.outcome(), Attempt: graded.Attempt}
 	if q.Explain && q.Challenge != "" {
-		reply.Explanation = graded.answer
+		reply.Explanation = answerFor(q, graded.answer)
 	} else if q.Explain {
-		reply.Explanation = v.answer
+		reply.Explanation = answerFor(q, v.answer)
 	}
 	c.send(ctx, wire.AppendVerdict(nil, reply))
 }

@@ -49,7 +49,7 @@ func (c *conn) sendAnswer(ctx context.Context, q *wire.Ask) bool {
 	lang, _ := an.catalog(q.Lang)
 	answer, ok := an.answers.Get(verdictKey{sha256.Sum256([]byte(q.Run)), lang})
 	if ok {
-		c.send(ctx, wire.AppendVerdict(nil, wire.Verdict{ID: q.ID, Explanation: answer}))
+		c.send(ctx, wire.AppendVerdict(nil, wire.Verdict{ID: q.ID, Explanation: answerFor(q, answer)}))
 	}
 	return ok
 }

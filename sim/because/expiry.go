@@ -3,6 +3,7 @@ package because
 import (
 	"slices"
 
+	"lockstep/internal/analysis/history"
 	"lockstep/sim/trace"
 )
 
@@ -74,6 +75,9 @@ func (s *search) clockFault(k *keyCopy, l expiryPeriod) (kind string, fault *tra
 	case f.Offset > 0 && f.T >= l.since:
 		return NodeClock, f
 	}
+	if f := s.skewBehindExpiry(k, l); f != nil {
+		return NodeClock, f
+	}
 	switch f := s.fault(trace.WhatClock, string(c.ID), 0, s.past[len(s.past)-1].T); {
 	case f == nil:
 	case f.Rate > 0 && f.Rate < trace.Million && (2*f.Rate <= trace.Million || l.taken.Sub(l.since)/1000*trace.Duration(f.Rate)/1000 < ttl):
@@ -82,6 +86,28 @@ func (s *search) clockFault(k *keyCopy, l expiryPeriod) (kind string, fault *tra
 		return OwnClock, f
 	}
 	return "", nil
+}
+
+// skewBehindExpiry returns the jump that put a replica's clock ahead of its primary's, if a replicated key
+// expired early because of it. Replication carries the expiry time, and not the remaining TTL.
+func (s *search) skewBehindExpiry(k *keyCopy, l expiryPeriod) *trace.Event {
+	if k.set.Kind != trace.Replicate {
+		return nil
+	}
+	original := last(s.effectsOn(k.key), func(f *history.Effect) bool {
+		return string(f.Node) == k.set.From && f.Who == string(l.holder.ID) && f.Seq < k.set.Seq && f.Exists()
+	})
+	if original == nil {
+		return nil
+	}
+	skew := k.set.At.Local.Sub(original.At.Local) - k.set.T.Sub(original.T)
+	if lasted := min(original.T.Add(original.TTL()), l.gone.Add(skew)); lasted <= l.taken {
+		return nil // it would have expired by the primary's clock too
+	}
+	return s.last(func(f *trace.Event) bool {
+		widens := f.Who == string(k.node) && f.Offset > 0 || f.Who == k.set.From && f.Offset < 0
+		return isInjected(f) && f.What == trace.WhatClock && f.Seq < k.set.Seq && widens
+	})
 }
 
 // explainKeyExpiry finds why a key expired too early or its owner finished too late. It tries the

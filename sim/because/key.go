@@ -9,6 +9,7 @@ import (
 type keyCopy struct {
 	node    trace.NodeID
 	key     string
+	created *trace.Event // the event that first brought it to the node
 	set     *trace.Event // the last command that set or renewed it
 	removal *trace.Event // the event that removed it; nil if it still exists
 }
@@ -32,11 +33,11 @@ func (s *search) keyCopies(c *trace.ClientInfo, key, token string) []keyCopy {
 			// counter.
 		case f.Exists() && trace.HoldsToken(f.After.Value, token), k != nil && k.removal == nil && keepsOwner(f, c):
 			if k == nil {
-				all = append(all, keyCopy{node: f.Node, key: key})
+				all = append(all, keyCopy{node: f.Node, key: key, created: f.Event})
 				k = &all[len(all)-1]
 			}
 			// Another client's refused command also reports the key, but does not renew it.
-			if k.set == nil || k.removal != nil || f.Who == k.set.Who {
+			if k.set == nil || k.removal != nil || f.Who == k.set.Who || f.Who == string(c.ID) {
 				k.set, k.removal = f.Event, nil
 			}
 		case k != nil && k.removal == nil:
@@ -60,7 +61,7 @@ func (s *search) expiredOnArrival(hold *trace.Event) (all []keyCopy) {
 			continue
 		}
 		if name, ok := trace.ParseMsg(f.Msg); ok && name.Attempt == hold.Attempt {
-			all = append(all, keyCopy{node: f.Event.Node, key: hold.Key, set: f.Event, removal: f.Event})
+			all = append(all, keyCopy{node: f.Event.Node, key: hold.Key, created: f.Event, set: f.Event, removal: f.Event})
 		}
 	}
 	return all

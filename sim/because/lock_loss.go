@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/lockloss"
 	"lockstep/sim/trace"
 )
 
@@ -131,21 +132,21 @@ func (s *search) explainLockLoss(c *trace.ClientInfo, key string) {
 		return
 	}
 	copies := append(s.keyCopies(c, key, hold.Token), s.expiredOnArrival(hold)...)
-	nodes, need := s.lockNodes(c)
-	present := 0
-	for _, id := range nodes {
-		if slices.ContainsFunc(copies, func(k keyCopy) bool { return k.node == id && k.removal == nil }) {
-			present++
-		}
+	claim, now := s.claim(c, nil), s.past[len(s.past)-1]
+	for _, k := range copies {
+		claim.Copies = append(claim.Copies, lockloss.Copy{Node: k.node, Start: k.created, End: k.removal})
 	}
-	if present >= need {
+	if claim.At(now).Held {
 		return
 	}
 	p := s.last(func(e *trace.Event) bool { return s.promotes(e, c) && e.T > hold.T })
-	if p != nil && slices.ContainsFunc(copies, func(k keyCopy) bool { return k.node == p.Node && k.removal != nil && k.removal.T > p.T }) {
+	lostOnNewPrimary := func(k keyCopy) bool {
+		return k.node == p.Node && k.removal != nil && k.removal.Seq > p.Seq && lockloss.TimeOf(s.past, k.removal) >= p.T
+	}
+	if p != nil && slices.ContainsFunc(copies, lostOnNewPrimary) {
 		s.addPromotion(PrimaryChanged, c, p)
 	}
-	for i, k := range s.usedByRival(rankRemovals(copies, nodes, present, need)) {
+	for i, k := range s.usedByRival(rankRemovals(copies, claim.Nodes, claim.Loss(hold, now).Quorum)) {
 		if i == 0 || !s.wouldHaveExpired(c, k, copies) {
 			s.explainKeyRemoval(c, hold, k)
 		}
@@ -195,10 +196,10 @@ func (s *search) wouldHaveExpired(c *trace.ClientInfo, k *keyCopy, copies []keyC
 }
 
 // rankRemovals returns the copies of a key that were removed from the given nodes, the most
-// relevant first. The removal that left too few copies for a quorum comes first, then the earlier
+// relevant first. The removal at which the quorum was lost comes first, then the earlier
 // ones from latest to earliest, then the later ones. If five copies were removed in the order 1 to
 // 5 and the quorum is three, the result is 3, 2, 1, 4, 5.
-func rankRemovals(copies []keyCopy, nodes []trace.NodeID, present, need int) []*keyCopy {
+func rankRemovals(copies []keyCopy, nodes []trace.NodeID, lost *trace.Event) []*keyCopy {
 	var removed []*keyCopy
 	for i := range copies {
 		if k := &copies[i]; k.removal != nil && slices.Contains(nodes, k.node) {
@@ -206,10 +207,14 @@ func rankRemovals(copies []keyCopy, nodes []trace.NodeID, present, need int) []*
 		}
 	}
 	slices.SortStableFunc(removed, func(a, b *keyCopy) int { return cmp.Compare(a.removal.Seq, b.removal.Seq) })
-	decisive := min(max(present+len(removed)-need, 0), len(removed))
-	before := removed[:min(decisive+1, len(removed))]
-	slices.Reverse(before)
+	slices.Reverse(removed[:len(filter(removed, func(k *keyCopy) bool { return k.removal.Seq <= lost.Seq }))])
 	return removed
+}
+
+// claim returns a client's claim to its lock, which rests on the given leases.
+func (s *search) claim(c *trace.ClientInfo, leases []*history.Lease) *lockloss.Claim {
+	nodes, need := s.lockNodes(c)
+	return &lockloss.Claim{States: s.timeline(), Nodes: nodes, Need: need, Copies: lockloss.CopiesOf(leases...)}
 }
 
 // lockNodes returns the distinct nodes that currently store a client's lock, and how many must
@@ -252,11 +257,11 @@ func (s *search) heldLock(who string) (hold *trace.Event, leases []*history.Leas
 		return nil, nil
 	}
 	hold = holds[len(holds)-1].Start
-	nodes, need := s.lockNodes(s.client(who))
+	nodes, _ := s.lockNodes(s.client(who))
 	leases = filter(s.history().Leases, func(l *history.Lease) bool {
 		return l.End == nil && l.Owner == who && l.Key == hold.Key && slices.Contains(nodes, l.Node)
 	})
-	if len(leases) < need {
+	if !s.claim(s.client(who), leases).At(s.past[len(s.past)-1]).Held {
 		return nil, nil
 	}
 	return hold, leases
@@ -267,6 +272,9 @@ func (s *search) explainKeyRemoval(c *trace.ClientInfo, hold *trace.Event, k *ke
 	who := string(c.ID)
 	addCause := func(kind string, e *trace.Event) {
 		cause := Cause{Kind: kind, Who: who, Nodes: []trace.NodeID{k.node}, Event: e, Gone: k.removal}
+		if kind == NodeClock { // it may be the clock of the primary that set the key
+			cause.Nodes[0] = trace.NodeID(e.Who)
+		}
 		// A lock expires once, although its copies may expire at different times and for different reasons.
 		if expiry := slices.IndexFunc(s.found, Cause.isExpiry); expiry < 0 || !cause.isExpiry() || s.found[expiry].sameExceptNodes(&cause) {
 			s.add(cause)

@@ -45,13 +45,16 @@ func (s *search) findWorkAfterExpiry(lease *history.Lease) {
 	if section == nil {
 		return
 	}
-	before := s.all[slices.Index(s.all, gone)-1]
-	if !s.ownsLock(lease.Owner, lease.Key, before) || s.ownsLock(lease.Owner, lease.Key, gone) {
+	own := filter(s.history().Leases, func(l *history.Lease) bool { return l.Owner == lease.Owner && l.Key == lease.Key })
+	before := searchBefore(s.all, gone)
+	before.states = s.timeline()
+	claim := before.claim(s.client(lease.Owner), own)
+	if claim.Loss(before.past[len(before.past)-1], gone).Quorum != gone {
 		return
 	}
 	write := first(s.all, func(e *trace.Event) bool {
 		applied := e.Kind == trace.Write && e.Who == lease.Owner && !Refusal(e)
-		return applied && e.Seq > gone.Seq && lastsUntil(section, e) && !s.ownsLock(lease.Owner, lease.Key, e)
+		return applied && e.Seq > gone.Seq && lastsUntil(section, e) && !claim.At(e).Held
 	})
 	cause := Cause{Kind: WorkOverran, Who: lease.Owner, Event: write, Gone: gone}
 	if gone.Seq < section.Enter.Seq {
@@ -62,13 +65,4 @@ func (s *search) findWorkAfterExpiry(lease *history.Lease) {
 
 func lastsUntil(section *history.Section, e *trace.Event) bool {
 	return section.End == nil || section.End.Seq > e.Seq
-}
-
-// ownsLock reports whether enough nodes have a client's key just after e.
-func (s *search) ownsLock(who, key string, e *trace.Event) bool {
-	nodes, need := newSearch(s.all[:slices.Index(s.all, e)+1]).lockNodes(s.client(who))
-	leases := filter(s.history().Leases, func(l *history.Lease) bool {
-		return l.Owner == who && l.Key == key && l.Covers(e) && slices.Contains(nodes, l.Node)
-	})
-	return len(leases) >= need
 }

@@ -70,6 +70,7 @@ func (f *Feed) encode(id uint64) []byte {
 		}
 	}
 	a.Explain = f.verdict.Explain && a.Lang != ""
+	a.Faults = a.Explain
 	if f.base != nil && f.base.Have > 0 {
 		a.Base, a.Have = f.base.Run, f.base.Have
 	}

@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/analysis/availability"
 	"lockstep/internal/analysis/diagnosis"
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/lockloss"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
@@ -119,7 +120,7 @@ func (x *explainer) describeCause(cause *because.Cause) string {
 		args = append(args, "patience", words.Span(x.phrases, c.NodeTimeout))
 	}
 	if cause.Gone != nil {
-		args = append(args, "gone", x.time(cause.Gone.T))
+		args = append(args, "gone", x.time(lockloss.TimeOf(x.events, cause.Gone)))
 	}
 	if cause.Away != nil {
 		key = x.form(key, "."+cause.Away.What)

@@ -3,7 +3,9 @@ package verdict
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
+	"lockstep/internal/analysis/availability"
 	"lockstep/internal/analysis/history"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
@@ -62,7 +64,25 @@ func (x *explainer) explainOK() {
 	case len(names) == 0:
 		x.say("verdict.nobody")
 	}
+	x.addMissedQuorums()
 	x.addHarmlessViolation()
+}
+
+// addMissedQuorums says how far the best attempt was from its quorum, in a run in which nobody
+// worked and no cause counts the nodes.
+func (x *explainer) addMissedQuorums() {
+	if len(x.why.Stays) > 0 || slices.ContainsFunc(x.causes, func(c because.Cause) bool { return c.Kind == availability.TooFewNodes }) {
+		return
+	}
+	var best *trace.Event
+	for _, e := range x.events {
+		if e.Kind == trace.Decide && (best == nil || len(e.Acks)-e.Need > len(best.Acks)-best.Need) {
+			best = e
+		}
+	}
+	if best != nil && 0 < len(best.Acks) && len(best.Acks) < best.Need {
+		x.addCause(x.phrases.Say("verdict.missed-quorum", "n", strconv.Itoa(len(best.Acks)), "need", strconv.Itoa(best.Need)))
+	}
 }
 
 // overlappingHolds returns the first Hold events of two clients that overlap, if one client is a

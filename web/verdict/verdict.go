@@ -263,6 +263,7 @@ func (x *explainer) explainWait() {
 		x.verdict.Seq = slices.IndexFunc(x.events, func(e *trace.Event) bool { return e.T > x.verdict.At || e.Kind == trace.End }) - 1
 	}
 	x.addCauses(x.causes, x.why.Forever)
+	x.addMissedQuorums()
 	x.addExpiryDuringWork()
 	if len(x.why.Denials) > 0 {
 		x.say("verdict.nobody-ran")

@@ -16,6 +16,10 @@ type Explanation struct {
 	// Hint is the key of a phrase that suggests the next move in a shop, or empty. HintWho is the
 	// machine that it names.
 	Hint, HintWho string
+
+	// Faults lists the Seq of each fault whose label a story drops last, separated by spaces. It is an
+	// optional field; see [Ask.Faults].
+	Faults string
 }
 
 func appendExplanation(b []byte, x *Explanation) []byte {
@@ -24,7 +28,10 @@ func appendExplanation(b []byte, x *Explanation) []byte {
 		rests = 1
 	}
 	b = append(binary.AppendUvarint(b, uint64(x.Seq)), rests)
-	return appendTexts(b, x.Class, x.Headline, x.Reason, x.Hint, x.HintWho)
+	if b = appendTexts(b, x.Class, x.Headline, x.Reason, x.Hint, x.HintWho); x.Faults != "" {
+		b = appendText(b, x.Faults)
+	}
+	return b
 }
 
 // readExplanation reads the last field of a frame, and reports whether it is well formed.
@@ -35,5 +42,10 @@ func readExplanation(b []byte, x *Explanation) bool {
 	}
 	x.Seq, x.Rests = seq, b[0] == 1
 	b, err = readTexts(b[1:], &x.Class, &x.Headline, &x.Reason, &x.Hint, &x.HintWho)
+	if err == nil && len(b) > 0 {
+		if b, err = readTexts(b, &x.Faults); x.Faults == "" {
+			return false
+		}
+	}
 	return err == nil && len(b) == 0 && x.Headline != ""
 }

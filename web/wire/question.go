@@ -48,6 +48,9 @@ type Ask struct {
 	// Early lets the server simulate only until the answer is settled. The [Verdict] after a part may
 	// then have nothing but its Explanation, and [PartEnd.RunEnd] is an estimate. It requires Part.
 	Early bool
+
+	// Faults requests [Explanation.Faults], which the readers of earlier releases reject. It requires Explain.
+	Faults bool
 }
 
 // Number returns the request's ID.
@@ -79,6 +82,9 @@ func AppendAsk(b []byte, a Ask) []byte {
 	}
 	if a.Early {
 		b = append(b, tagEarly)
+	}
+	if a.Faults {
+		b = append(b, tagFaults)
 	}
 	return b
 }
@@ -122,12 +128,13 @@ func readAsk(b []byte) (Question, error) {
 	}
 	a := &Ask{ID: uint64(n[0]), From: n[1], Until: trace.Time(n[2]), Have: n[3]}
 	b, err = readTexts(b, &a.Lang, &a.Challenge, &a.Base, &a.Run)
+	b, a.Faults = bytes.CutSuffix(b, []byte{tagFaults})
 	b, a.Early = bytes.CutSuffix(b, []byte{tagEarly})
 	b, a.Part = bytes.CutSuffix(b, []byte{tagPart})
 	a.Explain = len(b) == 1 && b[0] == tagExplain && a.Lang != ""
 	switch {
 	case err != nil, len(b) > 0 && !a.Explain, (a.Have > 0) != (a.Base != ""), a.Have > 0 && a.From > 0,
-		a.Challenge != "" && a.Lang == "", len(a.Challenge) > MaxName, a.Early && !a.Part:
+		a.Challenge != "" && a.Lang == "", len(a.Challenge) > MaxName, a.Early && !a.Part, a.Faults && !a.Explain:
 		return nil, ErrMalformed
 	}
 	return a, nil

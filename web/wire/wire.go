@@ -48,6 +48,7 @@ const (
 	tagExplain    = 'e' // an optional byte at the end of an Ask
 	tagPart       = 'n' // the same, after tagExplain; also a PartEnd
 	tagEarly      = 'h' // an optional byte after tagPart
+	tagFaults     = 'f' // an optional byte after tagEarly
 	tagProblem    = 'p'
 	tagPushed     = 'r'
 	tagVerdict    = 'v'

@@ -49,7 +49,8 @@ func WhyExpired(h *history.History, lease *history.Lease) (Renewal, *trace.Event
 	var uncopied *history.Effect
 	if origin := lease.Origin; origin != nil && origin.Node != lease.Node {
 		uncopied = last(origin.TTLs, func(f *history.Effect) bool {
-			return f.Seq < expiry.Seq && slices.Contains(renewals, f.Command) && f.T.Add(f.TTL()) > expiry.T.Add(trace.Second/10)
+			missing := f.Seq > set.Seq || f.After.Expires > set.After.Expires
+			return missing && f.Seq < expiry.Seq && slices.Contains(renewals, f.Command) && f.T.Add(f.TTL()) > expiry.T.Add(trace.Second/10)
 		})
 	}
 	switch {

@@ -8,20 +8,22 @@ import (
 	"lockstep/web/draw"
 )
 
-// unlabeledPauses returns a cause for each pause whose bar has no room for its text.
-func (d *canvas) unlabeledPauses(p *storyPanel) (causes []cause) {
+// causesOf returns a panel's causes in order of time, with one for each pause whose bar has no room for its text.
+func (d *canvas) causesOf(p *storyPanel) (causes []cause) {
 	for i := range d.bars {
 		if b := &d.bars[i]; b.style == pauseBar && d.textOn(b, d.clearPart(b, never)) == "" {
 			texts := []string{p.named(b.row, b.texts[max(len(b.texts)-2, 0)])}
 			causes = append(causes, cause{at: b.from, known: b.from, tone: fault, who: nobody, priority: b.priority, texts: texts})
 		}
 	}
+	causes = append(causes, p.causes...)
+	slices.SortStableFunc(causes, func(a, b cause) int { return cmp.Compare(a.at, b.at) })
 	return causes
 }
 
 // chooseCauses returns the text of each cause in each line, or "". It admits the causes by priority in
 // their shortest forms, and lengthens those that have room before it admits any remark. Of the
-// learner's faults, the latest comes first. The upper line is only for faults and their effects.
+// learner's faults, the latest comes first. The upper lines are only for faults and their effects.
 func (d *canvas) chooseCauses(causes []cause, lines int) [][]string {
 	texts := make([][]string, lines)
 	for line := range texts {
@@ -40,7 +42,7 @@ func (d *canvas) chooseCauses(causes []cause, lines int) [][]string {
 			if own < 0 || try(texts[own], i, text) {
 				return
 			}
-			if other := texts[len(texts)-1-own]; causes[i].priority <= effect && try(other, i, text) {
+			if causes[i].priority <= effect && slices.ContainsFunc(texts, func(other []string) bool { return try(other, i, text) }) {
 				texts[own][i] = ""
 				return
 			}
@@ -49,7 +51,7 @@ func (d *canvas) chooseCauses(causes []cause, lines int) [][]string {
 	var order []int
 	for r := range remark + 1 {
 		for i := range causes {
-			if r == learnersFault {
+			if r <= learnersFault {
 				i = len(causes) - 1 - i
 			}
 			if causes[i].priority == r {
@@ -62,7 +64,11 @@ func (d *canvas) chooseCauses(causes []cause, lines int) [][]string {
 			c := &causes[i]
 			if shortest := c.texts[len(c.texts)-1]; (c.priority == remark) == remarks {
 				if placed := c.at >= d.frame.From && try(texts[0], i, shortest); !placed && c.priority <= effect {
-					try(texts[lines-1], i, shortest)
+					for _, line := range slices.Backward(texts) {
+						if try(line, i, shortest) {
+							break
+						}
+					}
 				}
 			}
 		}
@@ -75,9 +81,20 @@ func (d *canvas) chooseCauses(causes []cause, lines int) [][]string {
 	return texts
 }
 
+// dropsBlamed reports whether a number of lines is too few for the labels of the blamed faults.
+func (d *canvas) dropsBlamed(p *storyPanel, lines int) bool {
+	causes := d.causesOf(p)
+	texts := d.chooseCauses(causes, lines)
+	for i := range causes {
+		if causes[i].priority == blamedFault && !slices.ContainsFunc(texts, func(line []string) bool { return line[i] != "" }) {
+			return true
+		}
+	}
+	return false
+}
+
 // drawCauses writes the labels above the lock, each at its moment. The choice does not depend on the playhead.
 func (d *canvas) drawCauses(causes []cause, lines int) {
-	slices.SortStableFunc(causes, func(a, b cause) int { return cmp.Compare(a.at, b.at) })
 	top := d.boxes[lockRow].Y
 	for line, texts := range slices.Backward(d.chooseCauses(causes, lines)) { // lines pass behind the lower labels
 		y := top - unit(line+1)*lineHeight

@@ -17,6 +17,7 @@ const (
 	maxPanelHeight = 250 * px
 	longTagsWidth  = 480 * px // from this width on, writes get their longest labels
 	twoLinesHeight = 220 * px // from this height on, a panel has two lines of causes
+	minRowsHeight  = 100 * px // further lines of causes leave at least this much for the rows
 
 	// A fixed axis leaves this room for the label of a write at its end, in every language.
 	shortTagMargin, longTagMargin = 78 * px, 124 * px
@@ -109,8 +110,9 @@ func (d *canvas) drawFaultTie(at trace.Time) {
 	d.Line("fault-tie", d.x(at), d.boxes[row].Bottom(), d.x(at), d.area.Bottom())
 }
 
-// arrangeStory gives each row its box, and returns how many lines of causes fit above them.
-func (d *canvas) arrangeStory(area draw.Box, titled bool) (lines int) {
+// arrangeStory gives each row its box, and returns how many lines of causes are above them. The rows
+// shrink if the blamed faults need more lines.
+func (d *canvas) arrangeStory(p *storyPanel, area draw.Box, titled bool) (lines int) {
 	top := area.Y + 5*px
 	if titled {
 		top += titleHeight
@@ -118,8 +120,17 @@ func (d *canvas) arrangeStory(area draw.Box, titled bool) (lines int) {
 	if lines = 1; area.Bottom()-top+titleHeight >= twoLinesHeight {
 		lines = 2
 	}
-	top += unit(lines)*lineHeight + 4*px
-	room := area.Bottom() - top - 5*px
+	for ; ; lines++ {
+		rowsTop := top + unit(lines)*lineHeight + 4*px
+		room := area.Bottom() - rowsTop - 5*px
+		if d.arrangeRows(rowsTop, room); room-lineHeight < minRowsHeight || !d.dropsBlamed(p, lines) {
+			return lines
+		}
+	}
+}
+
+// arrangeRows spreads the rows over the room below top.
+func (d *canvas) arrangeRows(top, room unit) {
 	h := min(room*22/100, 32*px)
 	gaps := min(room-3*h, 76*px)
 	top += (room - 3*h - gaps) / 2
@@ -127,12 +138,11 @@ func (d *canvas) arrangeStory(area draw.Box, titled bool) (lines int) {
 	for _, y := range []unit{top, top + h + gaps*36/100, top + 2*h + gaps}[:len(d.rows)] {
 		d.boxes = append(d.boxes, draw.At(d.left, y, d.right-d.left, h))
 	}
-	return lines
 }
 
 // storyPanel draws one run. The page can reveal the part "story" gradually, while "rows" stays.
 func (d *canvas) storyPanel(p *storyPanel, area draw.Box, titled bool, moved trace.Time) {
-	lines := d.arrangeStory(area, titled)
+	lines := d.arrangeStory(p, area, titled)
 	d.begin("rows")
 	if titled {
 		d.drawTitle(p, area)
@@ -162,7 +172,7 @@ func (d *canvas) storyPanel(p *storyPanel, area draw.Box, titled bool, moved tra
 	for r := range noRank {
 		d.drawBarLabels(r)
 	}
-	d.drawCauses(append(d.unlabeledPauses(p), p.causes...), lines)
+	d.drawCauses(d.causesOf(p), lines)
 	d.drawOverlapTag()
 	for i := range p.writes {
 		switch w := &p.writes[i]; {

@@ -44,6 +44,35 @@ func (c *Chart) Steps() (n int, faults []trace.Time) {
 	return n, faults
 }
 
+// HeldAt reports whether the story draws a client, by its index, as the lock's holder at t, and whether it
+// draws an outage, or that client's key without a hold.
+func (s *Story) HeldAt(who int, t trace.Time) (held, blocked bool) {
+	s.read()
+	for _, b := range s.panels[0].bars {
+		if b.row == lockRow && b.from <= t && t < b.to {
+			held, blocked = held || b.style == keyBar && b.who == who, blocked || b.style == downBar || b.style == unheldBar && b.who == who
+		}
+	}
+	return held, blocked
+}
+
+// LabelsOf returns the texts with which the story can label a fault.
+func (s *Story) LabelsOf(f *trace.Event) (texts []string) {
+	s.read()
+	p := s.panels[0]
+	for _, c := range p.causes {
+		if c.tone == fault && c.priority == blamedFault && c.at <= f.T && f.T <= c.known {
+			texts = append(texts, c.texts...)
+		}
+	}
+	for _, b := range p.bars {
+		if b.style == pauseBar && b.from == f.T {
+			texts = append(texts, b.texts...)
+		}
+	}
+	return texts
+}
+
 // Period returns the ends of the story's axis.
 func (s *Story) Period() (from, to trace.Time) {
 	s.read()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"strconv"
 	"strings"
 
 	"lockstep/internal/analysis/history"
@@ -36,7 +37,7 @@ type Story struct {
 type Run struct {
 	Title  string // may be empty
 	Events []*trace.Event
-	Answer wire.Explanation // its Seq and Class decide where the story ends
+	Answer wire.Explanation // its Seq and Class decide where the story ends, and its Faults which labels stay
 	Met    bool             // the run is a repair that works
 }
 
@@ -79,7 +80,9 @@ func FigureStory(say phrase.Catalog, r Run, lastStop, until trace.Time) *Story {
 func VerdictStory(say phrase.Catalog, r Run, decided trace.Time) *Story {
 	firstOrders := FirstOrdersEnd(r.Events)
 	faults := slices.DeleteFunc(slices.Clone(r.Events), func(e *trace.Event) bool { return e.Kind != trace.Fault || e.Why != "" })
-	if r.Answer.Class == "" { // such an answer sums up the whole run, so it is due only at the end
+	if r.Answer.Faults != "" {
+		faults = slices.DeleteFunc(faults, func(e *trace.Event) bool { return !r.blames(e) })
+	} else if r.Answer.Class == "" { // such an answer sums up the whole run, so it is due only at the end
 		if len(faults) > 0 {
 			decided = max(decided, faults[len(faults)-1].T)
 		}
@@ -101,6 +104,11 @@ func FirstOrdersEnd(events []*trace.Event) trace.Time {
 		}
 	}
 	return events[len(events)-1].T
+}
+
+// blames reports whether the answer lists a fault.
+func (r *Run) blames(fault *trace.Event) bool {
+	return slices.Contains(strings.Fields(r.Answer.Faults), strconv.Itoa(fault.Seq))
 }
 
 // stopped reports whether no client can acquire the lock again.

@@ -345,7 +345,7 @@ func TestVerdictStoryLeavesOutUneventfulOrders(t *testing.T) {
 		r := &run.Run{Scenario: shop.Scenario, Params: []run.Param{{Name: "faults", Value: faults}}}
 		shop.Single.Apply(r)
 		whole := storyRun(r, "")
-		whole.Answer.Class, whole.Answer.Seq = "", len(whole.Events)-1
+		whole.Answer.Class, whole.Answer.Faults, whole.Answer.Seq = "", "", len(whole.Events)-1
 		if from, to := timechart.VerdictStory(english(), whole, decided).Period(); from > decided || to < decided || to.Sub(from) > 10*trace.Second {
 			t.Errorf("%s: the axis runs from %v to %v", faults, from, to)
 		}

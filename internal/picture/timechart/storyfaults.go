@@ -22,20 +22,23 @@ type faultGroup struct {
 	more   string                        // what one of them has destroyed, or ""
 }
 
-// priorityOf ranks a fault by who has injected it.
-func priorityOf(e *trace.Event) priority {
+// priorityOf ranks a fault by whether the answer blames it, and then by who has injected it.
+func (p *storyPanel) priorityOf(e *trace.Event) priority {
+	if p.run.blames(e) {
+		return blamedFault
+	}
 	if strings.HasPrefix(e.By, trace.ByAction) || e.Who == trace.Operator {
 		return learnersFault
 	}
 	return scenariosFault
 }
 
-// readFaults labels every fault on the axis, and the earlier ones that still last when it begins.
+// readFaults labels every fault on the axis, and the earlier ones that are blamed or still last when it begins.
 func (p *storyPanel) readFaults() {
 	var groups []*faultGroup
 	for _, e := range p.events {
 		g := p.groupOf(e)
-		if g == nil || e.T < p.frame.From && !p.lastsUntilAxis(e) {
+		if g == nil || e.T < p.frame.From && !p.lastsUntilAxis(e) && !p.run.blames(e) {
 			continue
 		}
 		i := slices.IndexFunc(groups, func(other *faultGroup) bool {
@@ -83,11 +86,13 @@ func (p *storyPanel) addFaults(g *faultGroup) {
 		}
 	}
 	for _, e := range g.events {
-		c.priority = min(c.priority, priorityOf(e))
+		c.priority = min(c.priority, p.priorityOf(e))
 	}
 	switch {
 	case first.T < p.frame.From:
-		c.priority, c.described = scenariosFault, c.texts[0]
+		if c.described = c.texts[0]; c.priority != blamedFault {
+			c.priority = scenariosFault
+		}
 		for i, text := range c.texts {
 			c.texts[i] = p.say("story.earlier", "what", text)
 		}
@@ -190,7 +195,7 @@ func (p *storyPanel) machines(names []string) string {
 func (p *storyPanel) readPause(e *trace.Event, row int) {
 	p.readFault(e, row, true)
 	b, more := &p.bars[len(p.bars)-1], p.tokenAt(row, e.T)
-	b.priority = priorityOf(e)
+	b.priority = p.priorityOf(e)
 	if more == "" && e.What == trace.WhatPause && p.start.Clients[b.who].Watchdog > 0 && p.working(e.Who, e.T) {
 		more = p.say("story.no-renewals")
 	}

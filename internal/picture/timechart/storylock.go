@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/analysis/availability"
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/lockloss"
 	"lockstep/sim/trace"
 )
 
@@ -18,6 +19,7 @@ type lockState struct {
 	key    *history.Lease // one copy of the key that keeps other clients out, or nil
 	copies int
 	hold   *history.Hold // by which the key's owner holds the lock, or nil
+	lapsed bool          // its owner still relies on the key, but has lost its quorum
 }
 
 func sameKey(a, b *history.Lease) bool {
@@ -51,7 +53,7 @@ func lastsAfter(h *history.Hold, e *trace.Event) bool {
 }
 
 // lockStates follows the key on the current primary, or on a quorum. A key keeps others out from when
-// it is on enough running nodes, until enough of them lack it to grant the lock again.
+// it is held until the lock is free.
 func (p *storyPanel) lockStates() (states []lockState) {
 	lock := &p.start.Clients[0]
 	var leases []*history.Lease
@@ -74,30 +76,28 @@ func (p *storyPanel) lockStates() (states []lockState) {
 	if !lock.UsesQuorum() {
 		configured = configured[:1]
 	}
+	need := len(configured)/2 + 1
 	var last lockState
 	for _, e := range p.events {
 		if !changes[e] {
 			continue
 		}
 		s := lockState{since: e, nodes: p.timeline.At(e)}
-		voters := s.nodes.Voters(configured)
-		up, need := s.nodes.Up(voters), len(voters)/2+1
+		up, held := s.nodes.Up(s.nodes.Voters(configured)), false
 		s.down = len(up) < need
-		keys := slices.DeleteFunc(slices.Clone(leases), func(l *history.Lease) bool { return s.down || !l.Covers(e) || !slices.Contains(up, l.Node) })
-		for _, key := range keys {
-			n := 0
-			for _, other := range keys {
-				if sameKey(key, other) {
-					n++
-				}
-			}
-			blocks := n >= need || sameKey(key, last.key) && len(up)-n < need
-			if blocks && (n > s.copies || n == s.copies && len(key.TTLs) > len(s.key.TTLs)) {
-				s.key, s.copies = key, n
+		stored := slices.DeleteFunc(slices.Clone(leases), func(l *history.Lease) bool { return s.down || !l.Covers(e) })
+		for _, key := range stored {
+			copies := slices.DeleteFunc(slices.Clone(stored), func(other *history.Lease) bool { return !sameKey(key, other) })
+			status := (&lockloss.Claim{States: p.timeline, Nodes: configured, Need: need, Copies: lockloss.CopiesOf(copies...)}).At(e)
+			blocks := slices.Contains(up, key.Node) && (status.Held || sameKey(key, last.key) && !status.Free)
+			if n := status.Serving; blocks && (n > s.copies || n == s.copies && len(key.TTLs) > len(s.key.TTLs)) {
+				s.key, s.copies, held = key, n, status.Held
 			}
 		}
 		if s.key != nil && !outdated(s.key, s.nodes.Election) {
-			s.hold = p.holdOf(s.key, e)
+			if s.hold = p.holdOf(s.key, e); !held {
+				s.hold, s.lapsed = nil, s.hold != nil
+			}
 		}
 		if s.down != last.down || s.copies != last.copies || s.hold != last.hold || s.key != nil && !sameKey(s.key, last.key) || e == s.nodes.Election {
 			states, last = append(states, s), s
@@ -108,9 +108,11 @@ func (p *storyPanel) lockStates() (states []lockState) {
 
 // A tenure is the time for which one key keeps others out, either under one hold or under none.
 type tenure struct {
-	lockState // its last state
-	from, to  trace.Time
-	counts    []int // on how many nodes the key was, apart from brief changes
+	lockState  // its last state
+	from, to   trace.Time
+	counts     []int // on how many nodes the key was, apart from brief changes
+	everLapsed bool  // one of its states has lapsed
+	ended      bool  // its loss has a label
 }
 
 // readLock draws the lock's row, and says how each key was lost.
@@ -130,7 +132,7 @@ func (p *storyPanel) readLock() {
 		same := open != nil && sameKey(s.key, open.key)
 		if s.since == s.nodes.Election {
 			p.readElection(s)
-		} else if open != nil && !same && !states[i-1].down {
+		} else if open != nil && (!same || s.lapsed && open.hold != nil) && !open.ended && !states[i-1].down {
 			p.readLoss(open, s.since)
 		}
 		if s.key == nil {
@@ -146,7 +148,7 @@ func (p *storyPanel) readLock() {
 			open = &tenure{from: from}
 			tenures = append(tenures, open)
 		}
-		if open.lockState, open.to = s, to; min(to, p.end)-from >= brief { // a command reaches the nodes one after another
+		if open.lockState, open.to, open.everLapsed = s, to, open.everLapsed || s.lapsed; min(to, p.end)-from >= brief { // a command reaches the nodes one after another
 			open.counts = append(open.counts, s.copies)
 		}
 	}
@@ -221,6 +223,9 @@ func (p *storyPanel) addUnheldKey(t *tenure) {
 		name = p.say("story.key", "who", t.key.Owner)
 	}
 	text, more := p.say("story.unheld", "key", name), p.ttlOf(t)
+	if t.everLapsed {
+		text = p.say("story.with", "what", name, "more", p.say("story.no-quorum"))
+	}
 	if p.start.Clients[0].UsesQuorum() {
 		more = p.nodeCount(t)
 	}
@@ -232,23 +237,24 @@ func (p *storyPanel) addUnheldKey(t *tenure) {
 
 // readLoss labels the event that has ended a tenure, unless that is its release or a fault.
 func (p *storyPanel) readLoss(t *tenure, e *trace.Event) {
-	owner, r := t.key.Owner, remark
-	working := t.hold != nil && p.working(owner, e.T)
+	owner, r, at := t.key.Owner, remark, max(lockloss.TimeOf(p.events, e), t.from)
+	t.to = min(t.to, at)
+	working := t.hold != nil && p.working(owner, at)
 	if working {
 		r = effect
 	}
 	switch {
 	case e.Kind == trace.Expire && t.hold != nil:
-		p.addCause(e.T, plain, r, p.say("story.expires", "who", owner), p.say("expires"))
+		p.addCause(at, plain, r, p.say("story.expires", "who", owner), p.say("expires"))
 	case e.Kind == trace.Expire && t.to-t.from >= p.brief():
-		p.addCause(e.T, plain, r, p.say("story.key.expires"), p.say("expires"))
+		p.addCause(at, plain, r, p.say("story.key.expires"), p.say("expires"))
 	case e.Kind == trace.Exec && p.client(e.Who) != nobody && p.client(e.Who) != p.client(owner):
-		p.addCause(e.T, fault, effect, p.say("story.deletes", "who", e.Who, "owner", owner))
+		p.addCause(at, fault, effect, p.say("story.deletes", "who", e.Who, "owner", owner))
 	default:
 		return
 	}
-	if working {
-		p.addMark(lockRow, p.client(owner), e.T, flagMark, "")
+	if t.ended = true; working {
+		p.addMark(lockRow, p.client(owner), at, flagMark, "")
 	}
 }
 

@@ -17,6 +17,7 @@ const lockRow = 0
 // A storyPanel is one run of a story. Its chart has no notes or arrows, but causes and writes.
 type storyPanel struct {
 	*Chart
+	run      *Run
 	timeline availability.Timeline
 	title    string
 	end      trace.Time
@@ -41,7 +42,8 @@ type cause struct {
 type priority uint8
 
 const (
-	learnersFault priority = iota
+	blamedFault priority = iota // the answer lists it
+	learnersFault
 	scenariosFault
 	effect // how the lock was lost or kept
 	detail
@@ -72,7 +74,7 @@ func (s *Story) readPanel(r *Run, f Frame, end trace.Time) *storyPanel {
 	for i, client := range c.start.Clients {
 		c.addRow(string(client.ID), "", i)
 	}
-	p := &storyPanel{Chart: c, timeline: availability.Read(events), title: r.Title, end: end}
+	p := &storyPanel{Chart: c, run: r, timeline: availability.Read(events), title: r.Title, end: end}
 	p.readLock()
 	p.readClients()
 	p.readFaults()

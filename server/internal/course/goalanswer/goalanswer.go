@@ -24,7 +24,7 @@ import (
 // Of returns the answer to run r as an attempt at x. general is the answer that the playground
 // gives to the same run.
 func Of(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event, grade wire.Attempt, general wire.Explanation) wire.Explanation {
-	a := wire.Explanation{Class: general.Class, Headline: general.Headline, Reason: general.Reason, Rests: true}
+	a := wire.Explanation{Class: general.Class, Headline: general.Headline, Reason: general.Reason, Rests: true, Faults: general.Faults}
 	met := x.Goal.Met(events)
 	decided := decidedAt(x.Goal, events, met)
 	a.Seq = max(general.Seq, decided)
