@@ -78,6 +78,9 @@ func describeResult(library *scenario.Library, c phrase.Catalog, result *grading
 	reply := programReply{Source: modulecall.Detach(result.Run.Program()), Run: describeRun(library, result), Problem: describeProblem(c, result.Problem)}
 	if p := reply.Problem; p != nil && modulecall.InCaller(result.Run.Program(), p.Line) {
 		p.Line = 0 // the editor does not show that code
+		if p.kind == trace.FailException {
+			reply.Problem = nil // the check threw it, and its feedback says why
+		}
 	}
 	if p := result.Problem; p != nil && p.Cause == trace.CauseSkippedWork {
 		reply.Problem.Advice = verdict.Advice(c, because.Pointers(result.Events))

@@ -3,9 +3,9 @@
 // A holder can pause past its TTL, so the resource must reject
 // a fencing token that is lower than the highest it has seen.
 //
-// The tokens come from a counter in Redis, and every name
-// leaves its fence: key there forever. They can repeat after a
-// failover or a restart. If Redis loses the counter, they start
+// The tokens come from a counter in Redis: one key per name,
+// which stays there forever. A token can repeat after a
+// failover or a restart. If Redis loses the counter, it starts
 // again at 1, and the resource rejects new holders until you
 // set fence:{NAME} above its highest token. To avoid this, let
 // the resource issue the tokens, or use a version column.

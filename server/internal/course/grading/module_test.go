@@ -55,6 +55,7 @@ var moduleSubmissions = []submission{
 	wrong("a counter that expires", 8, "ACQUIRE", "starts again", moduleCounter, `local n = redis.call("incr", KEYS[2]) redis.call("expire", KEYS[2], 3600) return n`),
 
 	wrong("one watchdog for the process", 9, "", "its own timers", "let watchdog, done", "let done", moduleStart, "let watchdog;\n"+moduleStart),
+	wrong("one deadline for the process", 9, "", "only one", "let expiry;", "", moduleStart, "let expiry;\n"+moduleStart),
 	wrong("one key for every name", 9, "", "another name", "lock:{${name}}", "lock:{report}"),
 	wrong("a renewal whose refusal is ignored", 10, "", "returns 0", moduleRenewed, "startLease(sent);"),
 	wrong("one signal for the process", 10, "", "aborted too", moduleSignal, "", moduleStart, moduleSignal+"\n"+moduleStart),

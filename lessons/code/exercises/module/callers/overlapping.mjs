@@ -17,5 +17,18 @@ import { withLock } from "../solution.mjs";
     if (signal.aborted) throw new Error("calls interfered");
   });
   await Promise.all(others);
+  if (job.id === "A") {
+    // Redis falls silent at 12 s, under two calls. Other checks judge a lock that aborts neither.
+    await job.sleep(11_500 - performance.now());
+    let aborted = 0;
+    for (const name of ["report", "other"]) {
+      withLock(redis, name, async ({ signal }) => {
+        signal.addEventListener("abort", () => aborted++);
+        await job.sleep(10_000);
+      }).catch(console.error);
+    }
+    await job.sleep(6000);
+    if (aborted === 1) throw new Error("deadline shared");
+  }
   process.exit(0); // other checks look for forgotten timers
 }
