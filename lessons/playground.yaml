@@ -1,4 +1,5 @@
-# The scenario groups in the picker, in display order. Free play opens on the first scenario.
+# The scenario groups in the picker, in display order. Only the first group is open, and free play
+# opens on its first scenario.
 
 # The lesson whose challenges a first visit plays.
 rounds: break-the-shop
@@ -7,13 +8,21 @@ rounds: break-the-shop
 unlisted: [check]
 
 groups:
+  - id: start-here
+    title: {en: Start here, ms: Mula di sini, zh: 从这里开始}
+    about:
+      en: The most common locks, and the ways in which they fail.
+      ms: Kunci yang paling lazim, dan cara kunci itu gagal.
+      zh: 最常见的几种锁，以及它们如何失效。
+    scenarios: [shop, first-lock, work-overruns, renewed, failover, redlock, clock-jump, paused-lease, stampede]
+
   - id: first
     title: {en: Basic Redis locks, ms: Kunci Redis asas, zh: Redis 锁基础}
     about:
       en: One key on one node. See why a lock needs a TTL and an owner token.
       ms: Satu key pada satu nod. Ketahui sebab kunci memerlukan TTL dan token pemilik.
       zh: 单节点上的一个键。了解锁为什么需要过期时间和持有者令牌。
-    scenarios: [shop, sandbox, own-mutex, first-lock, shared-report, cache-rebuilt, setnx-forever, setnx-crash, holder-crash, foreign-release, foreign-release-spared]
+    scenarios: [sandbox, own-mutex, shared-report, cache-rebuilt, setnx-forever, setnx-crash, holder-crash, foreign-release, foreign-release-spared]
 
   - id: keeping
     title: {en: TTLs and renewal, ms: TTL dan pembaharuan, zh: 过期与续期}
@@ -21,7 +30,7 @@ groups:
       en: Work that outlasts its TTL, watchdogs and reentrant locks.
       ms: Kerja yang melebihi TTL, pengawas (watchdog) dan kunci reentrant.
       zh: 业务耗时超过过期时间、看门狗自动续期和可重入锁。
-    scenarios: [work-overruns, ttl-as-patience, storm, renewed, watchdog, watchdog-paused, watchdog-bound, reentrant]
+    scenarios: [ttl-as-patience, storm, watchdog, watchdog-paused, watchdog-bound, reentrant]
 
   - id: failover
     title: {en: Failover, ms: Failover, zh: 故障转移}
@@ -29,7 +38,7 @@ groups:
       en: How replication lag and restarts lose locks.
       ms: Cara kunci hilang akibat lengah replikasi dan mula semula nod.
       zh: 主从复制延迟和节点重启如何导致锁丢失。
-    scenarios: [one-node, failover, failover-wait, restart-empty, cache-twice]
+    scenarios: [one-node, failover-wait, restart-empty, cache-twice]
 
   - id: cluster
     title: {en: Redis Cluster, ms: Redis Cluster, zh: Redis Cluster}
@@ -45,7 +54,7 @@ groups:
       en: Acquire the lock on a quorum of independent nodes, then check the remaining validity.
       ms: Peroleh kunci pada kuorum nod bebas, kemudian semak baki tempoh sah.
       zh: 在半数以上的独立节点上获取锁，再检查剩余有效期。
-    scenarios: [redlock, redlock-node-down, redlock-in-turn, redlock-in-time, lost-reply, lost-reply-left, split-vote, three-of-five, library-call]
+    scenarios: [redlock-node-down, redlock-in-turn, redlock-in-time, lost-reply, lost-reply-left, split-vote, three-of-five, library-call]
 
   - id: clocks
     title: {en: Clocks and pauses, ms: Jam dan jeda, zh: 时钟与停顿}
@@ -53,7 +62,7 @@ groups:
       en: Every expiring lock assumes bounded clock drift, process pauses and network delays.
       ms: Setiap kunci dengan TTL mengandaikan hanyutan jam, jeda proses dan kelewatan rangkaian yang terbatas.
       zh: 带过期时间的锁都假设时钟漂移、进程停顿和网络延迟是有上限的。
-    scenarios: [clock-jump, paused-writer, fast-clocks, late-replies, paused-redlock, paused-lease, delayed-charge]
+    scenarios: [paused-writer, fast-clocks, late-replies, paused-redlock, delayed-charge]
 
   - id: fencing
     title: {en: Fencing and idempotency, ms: Token pagar dan idempotensi, zh: 防护令牌与幂等}
@@ -109,7 +118,7 @@ groups:
       en: Rebuild a hot key without overloading the database.
       ms: Bina semula key popular tanpa membebankan pangkalan data.
       zh: 重建热点键，同时不压垮数据库。
-    scenarios: [stampede, stampede-empty, slow-waiters, stampede-soft, stampede-xfetch]
+    scenarios: [stampede-empty, slow-waiters, stampede-soft, stampede-xfetch]
 
   - id: herds
     title: {en: Thundering herds, ms: Thundering herd, zh: 雪崩、穿透与重试风暴}

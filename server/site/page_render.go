@@ -14,7 +14,7 @@ import (
 // parts that all pages share.
 func parseTemplates(names ...string) (*template.Template, error) {
 	frames := template.Must(template.New("page").Parse(frame.Template("stage") + frame.Template("live")))
-	return frames.ParseFS(templates.FS, append([]string{"layout.html", "ask.html", "ask-model.html", "share.html", "explore.html", "experiments.html", "shop.html", "room-frame.html", "invitation.html"}, names...)...)
+	return frames.ParseFS(templates.FS, append([]string{"layout.html", "ask.html", "ask-model.html", "share.html", "explore.html", "experiments.html", "panel.html", "shop.html", "room-frame.html", "invitation.html"}, names...)...)
 }
 
 func renderPage(t *template.Template, v *view) (*page, error) {

@@ -57,6 +57,7 @@ func newPuzzleTrail(course *lesson.Course, lang, name string) *puzzleTrail {
 type challengeGroup struct {
 	ID, Title, About, Solved string
 	Lessons                  string // relative URL of the folder of lessons
+	ByGoal                   bool   // an entry is named after its goal, because a lesson can have several
 	Entries                  []challengeEntry
 }
 
@@ -82,6 +83,7 @@ func (x *playgroundView) addChallenges(course *lesson.Course, lang string, say p
 		}
 	}
 	x.Challenges = group("all-challenges", say.Say("site.nav.challenges"), say.Say("challenge.list.about"))
+	x.Challenges.ByGoal = true
 	for _, l := range course.Lessons(lang) {
 		for _, challenge := range challengesOf(l) {
 			x.Challenges.add(say.Say("challenge.kind."+challenge.Kind)+" · "+l.Title, challenge)

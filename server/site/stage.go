@@ -10,6 +10,7 @@ import (
 	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/motion"
 	"lockstep/server/internal/evidence"
+	"lockstep/server/internal/lockpanel"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
@@ -42,7 +43,7 @@ type stageSpec struct {
 	puzzle    *puzzleTrail      // nil unless the ending of the rounds has led to the challenge
 	start     *trace.Time       // the start time in a room, which avoids revealing the outcome; nil outside a room
 
-	lab    bool // a playground page, with experiments and the scenario picker
+	lab    bool // a playground page, with the panel or experiments, and the scenario picker
 	simple bool // it opens with the simple picture
 	front  bool // it is the playground's front page
 }
@@ -125,6 +126,11 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 		x.Fieldsets = append(x.Fieldsets, seedFieldset(v.phrases))
 	}
 	if spec.lab {
+		if setup, err := lockpanel.Configure(b.library, spec.run, nil); err != nil {
+			return nil, err
+		} else if fields := setup.Fields(v.phrases); len(fields) > 0 {
+			x.Panel = &panelView{fields, v}
+		}
 		x.addLab(played.Events)
 	}
 	if x.Shop != "" && x.Simple {

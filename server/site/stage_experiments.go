@@ -11,25 +11,29 @@ import (
 	"lockstep/web/experiment"
 )
 
-// labView is the playground's panel of suggested experiments, with the fencing switch.
+// labView holds the experiments and the fencing switch of a scenario without the lock panel.
 type labView struct {
 	Experiments []experiment.Experiment
-	Fencing     string       // "on" or "off"; empty if the scenario cannot switch it
-	Setups      []shop.Setup // only in the shop
+	Fencing     string // "on" or "off"; empty if the scenario cannot switch it
 }
 
-// addLab adds the experiments panel to the stage. Its switch replaces the fencing field of the
-// parameter form.
+// addLab adds the playground's controls to the stage, and removes the parameter fields that they replace.
 func (x *stageView) addLab(events []trace.Event) {
-	x.Lab = &labView{Experiments: experiment.For(x.view.phrases, because.Pointers(events))}
+	x.Lab = new(labView)
+	if x.Panel == nil {
+		x.Lab.Experiments = experiment.For(x.view.phrases, because.Pointers(events))
+	}
 	if x.Scenario == shop.Scenario && shop.Is(&events[0]) && shop.SetupOf(&events[0]) == shop.Sentinel { // an author's own may differ
-		x.Shop, x.Lab.Setups, x.Autoplay = shop.Sentinel, shop.Setups[:], false // the viewer opens it
+		x.Shop, x.Autoplay = shop.Sentinel, false // the viewer opens it
 	}
 	for i := range x.Fieldsets {
 		set := &x.Fieldsets[i]
 		if j := slices.IndexFunc(set.Fields, func(f field) bool { return f.Name == scenario.FencingParam }); j >= 0 {
 			x.Lab.Fencing = set.Fields[j].Default
 			set.Fields = slices.Delete(set.Fields, j, j+1)
+		}
+		if x.Panel != nil {
+			set.Fields = slices.DeleteFunc(set.Fields, x.Panel.replaces)
 		}
 		if x.Shop != "" {
 			set.Fields = slices.DeleteFunc(set.Fields, chosenInShop)

@@ -38,6 +38,7 @@ type stageView struct {
 	Challenge *challengeView // nil outside a challenge
 	NoCode    bool           // a challenge shows programs, but not the simulator's own locks
 	Lab       *labView       // nil outside the playground
+	Panel     *panelView     // nil there too, and for traffic and programs
 	Shop      shop.Setup     // the setup that the shop opens with; empty on other pages
 	Detail    scene.Detail   // the detail level of the simple picture, if the page offers one
 	Simple    bool           // the page opens with that picture

@@ -101,10 +101,7 @@ var stageSelectors = [...]string{
 	labpart.Story:      "shop-story",
 	labpart.StoryAside: "story",
 	labpart.Answer:     "answer",
-	labpart.Watchdog:   `[data-do="watchdog"]`,
-	labpart.Setups:     `[data-do="setup"]:nth-child(1)`,
-	labpart.Setups + 1: `[data-do="setup"]:nth-child(2)`,
-	labpart.Setups + 2: `[data-do="setup"]:nth-child(3)`,
+	labpart.Panel:      "panel",
 }
 
 func newStageView(f *figure, phrases phrase.Catalog) *stageView {

@@ -4,6 +4,7 @@ import (
 	"lockstep/internal/picture/beats"
 	"lockstep/internal/picture/pacing"
 	"lockstep/internal/playground/shop"
+	"lockstep/sim/trace"
 	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
 	"lockstep/web/wall"
@@ -28,7 +29,14 @@ type answerPanel struct {
 
 // hasAnswer reports whether l has a fault to answer. A program's verdict, with its evidence, says more.
 func (l *loadedRun) hasAnswer() bool {
-	return len(l.run.Actions) > 0 && l.answer.Headline != "" && l.player.StepOf(l.answer.Seq) >= 0 && (l.verdict == nil || l.verdict.Evidence == "")
+	asked := len(l.run.Actions) > 0 || l.failsUntouched()
+	return asked && l.answer.Headline != "" && l.player.StepOf(l.answer.Seq) >= 0 && (l.verdict == nil || l.verdict.Evidence == "")
+}
+
+// failsUntouched reports whether l is a shop that goes wrong, or reaches a limit, because of its parameters alone.
+func (l *loadedRun) failsUntouched() bool {
+	untouchedShop := len(l.run.Actions) == 0 && l.puzzle == nil && len(l.events) > 0 && shop.Is(l.events[0])
+	return untouchedShop && l.verdict != nil && l.verdict.Verdict != trace.VerdictOK
 }
 
 // answerPosition returns where the answer's event has been drawn, and its beat told if it has one.
@@ -69,7 +77,7 @@ func (a *answerPanel) draw() {
 		a.playback.rested = true
 		a.figure.Update()
 	}
-	if beat := m.Caption(); beat.Kind == beats.Closed {
+	if beat := m.Caption(); beat.Kind == beats.Closed && !l.failsUntouched() {
 		a.show(nil, false) // the shop's final sum has the last word
 	} else {
 		a.show(l, beat.From > due && !m.Told() && !shop.Is(l.events[0]))

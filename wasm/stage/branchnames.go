@@ -67,6 +67,8 @@ func (n *branchNames) baseName(all []tree.Branch, b *tree.Branch) string {
 		parent, first = p.run, p.Run
 	}
 	switch {
+	case n.phrases.Has("rows.title." + rowOf(b)):
+		return n.phrases.Say("rows.title." + rowOf(b))
 	case b.Name != "":
 		return b.Name
 	case b.Link == first:

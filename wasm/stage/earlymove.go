@@ -1,11 +1,12 @@
 package stage
 
-// earlyMove is a tap or a card that was chosen before the first run had loaded.
+// earlyMove is a tap, a card or a part of the panel that was chosen before the first run had loaded.
 type earlyMove struct{ name, arg string }
 
 // keepIfEarly keeps a move that cannot be played yet, and reports whether it did.
 func (s *Stage) keepIfEarly(name, arg string) bool {
-	if s.enabled && s.early.name == "" || name != "tap" && name != "card" && name != "adjust" {
+	isMove := name == "tap" || name == "card" || name == "adjust" || name == "lock" || name == "row"
+	if s.enabled && s.early.name == "" || !isMove {
 		return false
 	}
 	s.early = earlyMove{name, arg}

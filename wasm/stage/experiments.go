@@ -14,8 +14,8 @@ import (
 // fencingParam is scenario.FencingParam. The viewer does not link the simulator.
 const fencingParam = "fencing"
 
-// experiments makes the changes that take one click: the faults and the fencing switch in the
-// card beside the picture, and the result of a failure search.
+// experiments makes the changes that take one click: the faults and the fencing switch of a
+// scenario without the lock panel, and the result of a failure search.
 type experiments struct {
 	view     View
 	phrases  phrase.Catalog

@@ -84,5 +84,9 @@ func (f *faultList) remove(arg string) {
 	}
 	at, _ := tap.TimeOf(l.events, &l.run.Actions[i])
 	f.editor.showEdit(&transition{at: min(at, f.playback.now()), happened: -1, push: true})
-	f.view.Focus(Experiments)
+	if f.view.Has(Experiments) {
+		f.view.Focus(Experiments)
+	} else {
+		f.view.Focus(labpart.Panel)
+	}
 }

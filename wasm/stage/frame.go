@@ -40,14 +40,17 @@ func (s *Stage) Framed() {
 			s.shop.open()
 			s.shop.loop()
 		}
+		s.verdict.setDecided(false, false)
 		s.answer.draw()
 		s.shopPanel.draw()
 	default:
+		s.shopPanel.clear()
 		s.verdict.drawDecided()
 		s.answer.draw()
 		s.experiments.draw()
 		s.faultList.draw()
 	}
+	s.lock.publish()
 	s.story.draw()
 	s.playEarlyMove()
 	s.outcome.request()

@@ -49,30 +49,25 @@ var commands = [...]struct {
 	{"failure", func(s *Stage, arg string) { s.experiments.showFailure(arg) }},
 	{"start-over", func(s *Stage, _ string) { s.startOver() }},
 	{"experiment", func(s *Stage, arg string) { s.experiments.start(arg) }},
-	{"fencing", (*Stage).toggleFencing},
+	{"fencing", func(s *Stage, arg string) { s.experiments.toggleFencing(arg) }},
 	{"remove-fault", func(s *Stage, arg string) { s.faultList.remove(arg) }},
 	{"tap", func(s *Stage, arg string) { s.taps.tap(arg) }},
-	{"setup", func(s *Stage, arg string) { s.shop.chooseSetup(arg) }},
-	{"watchdog", func(s *Stage, _ string) { s.shop.toggle("watchdog") }},
+	{"lock", func(s *Stage, arg string) { s.lock.showLock(arg) }},
+	{"row", func(s *Stage, arg string) { s.lock.showRow(arg) }},
+	{"watch-row", func(s *Stage, _ string) { s.lock.watchRow() }},
 	{"play-step", func(s *Stage, arg string) { s.reporter.presentStep(parseIndex(arg), true) }},
 	{"show-step", func(s *Stage, arg string) { s.reporter.presentStep(parseIndex(arg), false) }},
 	{"reopen", func(s *Stage, _ string) { s.shop.reopen() }},
 }
 
 func (s *Stage) startOver() {
-	if showsShop(s.view, &s.playback) {
+	if own, row := s.history.lock(); row != "" {
+		s.lock.showLock(own.Link)
+	} else if showsShop(s.view, &s.playback) {
 		s.shop.reopen()
 	} else {
 		s.console.clearLog()
 		s.experiments.startOver()
-	}
-}
-
-func (s *Stage) toggleFencing(original string) {
-	if showsShop(s.view, &s.playback) {
-		s.shop.toggle("fencing")
-	} else {
-		s.experiments.toggleFencing(original)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
+	"lockstep/web/tree"
 )
 
 // seedField names the form's seed field, which is not a run parameter.
@@ -38,7 +39,8 @@ func (p *paramsForm) open(arg string) {
 
 // fill copies the current run's parameters into the form.
 func (p *paramsForm) fill() {
-	r := p.history.current().Run
+	own, _ := p.history.lock()
+	r := own.Run
 	values := []Field{{Name: seedField, Value: seedOf(r)}}
 	for _, param := range r.Params {
 		if !param.IsProgram() { // it has no field, and may be compressed
@@ -77,7 +79,8 @@ func (p *paramsForm) submit(fields []Field) {
 // limits assume that the others have their defaults, so when several parameters are overridden
 // the server checks the limits instead.
 func (p *paramsForm) validate(fields []Field) (name, problem string) {
-	single := len(mergeParams(p.history.current().Run.Params, fields)) == 1
+	own, _ := p.history.lock()
+	single := len(mergeParams(own.Run.Params, fields)) == 1
 	for _, f := range fields {
 		if f.Name == seedField || f.Value == f.Usual {
 			continue
@@ -126,7 +129,8 @@ func (p *paramsForm) newSeed() {
 // time.
 func (p *paramsForm) restart(change func(*run.Run)) {
 	wasPlaying, before := p.dialogs.wasPlaying || p.playback.shown.player.Playing(), p.history.current().Link
-	if err := p.history.restart(change); err != nil {
+	_, row := p.history.lock()
+	if err := p.history.editLock(func(t *tree.Tree) error { return t.Restart(change) }); err != nil {
 		p.dialogs.showError(errorText(p.phrases, err))
 		return
 	}
@@ -137,8 +141,8 @@ func (p *paramsForm) restart(change func(*run.Run)) {
 		return
 	}
 	at := p.playback.now()
-	if p.inChallenge {
-		at = 0 // the attempt is replayed from the start
+	if p.inChallenge || row != "" {
+		at = 0 // an attempt is replayed from the start, and the time of a row belongs to another run
 	}
 	p.editor.showNewBranch(&transition{at: at, happened: -1, play: wasPlaying})
 	if p.playback.incoming == nil {

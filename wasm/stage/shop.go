@@ -10,14 +10,13 @@ import (
 	"lockstep/wasm/internal/labpart"
 )
 
-// shopControls changes the shop's setup and switches, and opens it again.
+// shopControls opens the shop, and replays it after a change.
 type shopControls struct {
-	view        View
-	playback    *playback
-	history     *history
-	editor      *editor
-	experiments *experiments
-	inRoom      bool
+	view     View
+	playback *playback
+	history  *history
+	editor   *editor
+	inRoom   bool
 
 	opened     bool
 	wasPlaying bool // in the last frame
@@ -28,51 +27,36 @@ func showsShop(v View, p *playback) bool {
 	return v.Has(labpart.Story) && p.shown.puzzle == nil && len(p.shown.events) > 0 && shop.Is(p.shown.events[0])
 }
 
-// chooseSetup replays the shop in the named setup, with the faults that still apply.
-func (c *shopControls) chooseSetup(name string) {
-	setup := shop.Setup(name)
-	if !slices.Contains(shop.Setups[:], setup) {
-		return
+// orderToReplay returns the acquisition from which to play next, which is the shown shop with other
+// settings, or 0 for its start. Fencing changes nothing until a rival acquires the lock, so its
+// replay starts there.
+func (c *shopControls) orderToReplay(next *run.Run, newSetup bool) (order int) {
+	l, write := c.playback.shown, c.playback.lastStaleWrite()
+	switch {
+	case len(next.Actions) == 0:
+	case newSetup: // a fault in the first order also shows how this setup grants the lock
+		if when := next.Actions[0].When; when != nil && when.Nth > 1 {
+			order = when.Nth
+		}
+	case write != nil && switchesFencing(l.run, next):
+		order, _ = tap.Acquisition(l.events, write.T)
+	default:
+		order, _ = c.playback.lastFaultsOrder()
 	}
-	next := run.Run{Actions: c.history.current().Run.Actions}
-	setup.Apply(&next)
-	order := 0 // a fault in the first order also shows how this setup grants the lock
-	if len(next.Actions) > 0 && next.Actions[0].When != nil && next.Actions[0].When.Nth > 1 {
-		order = next.Actions[0].When.Nth
-	}
-	c.replay(order, setup.Apply)
+	return order
 }
 
 // reopen opens a new shop with the same settings.
-func (c *shopControls) reopen() { c.replay(0, func(r *run.Run) { r.Actions = nil }) }
-
-// toggle flips the switch "watchdog" or "fencing", and replays the order of the last fault.
-// Fencing changes nothing until a rival acquires the lock, so its replay starts there.
-func (c *shopControls) toggle(name string) {
-	if c.playback.deferUntilShown(c.toggle, name) {
-		return
-	}
-	l := c.playback.shown
-	if hasStaleWrite := l.hasAnswer() && l.answer.Rests; !hasStaleWrite && c.playback.deferUntilComplete(func() { c.toggle(name) }) {
-		return
-	}
-	which, on := shop.Fencing, c.experiments.fenced()
-	if name == "watchdog" {
-		which, on = shop.Watchdog, c.playback.shown.events[0].Clients[0].Watchdog > 0
-	}
-	order, _ := c.playback.lastFaultsOrder()
-	if write := c.playback.lastStaleWrite(); write != nil && which == shop.Fencing {
-		order, _ = tap.Acquisition(c.playback.shown.events, write.T)
-	}
-	c.replay(order, func(r *run.Run) { which.Set(r, !on) })
-}
-
-// replay changes the run, and plays it from its nth acquisition, or from the start for 0.
-func (c *shopControls) replay(nth int, change func(*run.Run)) {
-	if err := c.history.revise(change); err != nil {
+func (c *shopControls) reopen() {
+	if err := c.history.revise(func(r *run.Run) { r.Actions = nil }); err != nil {
 		c.editor.showError(err)
 		return
 	}
+	c.playFrom(0)
+}
+
+// playFrom plays the current branch from its nth acquisition, or from the start for 0.
+func (c *shopControls) playFrom(nth int) {
 	c.editor.showEdit(&transition{happened: -1, push: true, order: nth, onShown: c.play})
 	if c.playback.incoming == nil && nth == 0 { // the run may be the one that was shown
 		c.playback.pauseAt(0)
@@ -80,10 +64,17 @@ func (c *shopControls) replay(nth int, change func(*run.Run)) {
 	}
 }
 
+// resume plays the shown run if it is a shop, once it has loaded.
+func (c *shopControls) resume() {
+	if showsShop(c.view, c.playback) && !c.playback.deferUntilComplete(c.resume) {
+		c.play()
+	}
+}
+
 // loop reopens an untouched shop that has played to its end.
 func (c *shopControls) loop() {
 	l := c.playback.shown
-	if c.wasPlaying && l.player.AtEnd() && len(l.run.Actions) == 0 && c.playback.incoming == nil {
+	if c.wasPlaying && l.player.AtEnd() && len(l.run.Actions) == 0 && !l.failsUntouched() && c.playback.incoming == nil {
 		l.player.Play()
 		c.playback.figure.Update()
 	}

@@ -1,8 +1,6 @@
 package stage
 
 import (
-	"strconv"
-
 	"lockstep/internal/picture/beats"
 	"lockstep/internal/picture/pacing"
 	"lockstep/internal/playground/shop"
@@ -15,14 +13,13 @@ import (
 // maxStory is the number of beats that the shop lists.
 const maxStory = 8
 
-// shopPanel draws the shop's settings, its hint, and the beats since the last fault.
+// shopPanel draws the shop's hint, and the beats since the last fault.
 type shopPanel struct {
-	view        View
-	phrases     phrase.Catalog
-	figure      *viewer.Figure
-	playback    *playback
-	experiments *experiments
-	answer      *answerPanel
+	view     View
+	phrases  phrase.Catalog
+	figure   *viewer.Figure
+	playback *playback
+	answer   *answerPanel
 
 	// What the panel shows.
 	run  *loadedRun
@@ -35,11 +32,14 @@ func (s *shopPanel) draw() {
 	changed, m := s.run != l, l.player.Moment()
 	if changed {
 		s.run = l
-		s.drawSettings()
+		s.view.SetAttr(Whole, "data-shop", string(shop.SetupOf(l.events[0])))
 	}
 	var answered shop.Hint
 	if s.answer.shown != nil {
 		answered = shop.Hint{Key: l.answer.Hint, Who: l.answer.HintWho}
+	}
+	if l.failsUntouched() {
+		answered = shop.Hint{Key: "shop.hint.no-fault"}
 	}
 	if hint := shop.HintAt(l.player.State(), answered, len(l.run.Actions) > 0); changed || hint != s.hint {
 		s.hint = hint
@@ -57,14 +57,12 @@ func (s *shopPanel) draw() {
 	}
 }
 
-func (s *shopPanel) drawSettings() {
-	start := s.run.events[0]
-	for i, setup := range shop.Setups {
-		s.view.SetAttr(Part(labpart.Setups+i), "aria-pressed", strconv.FormatBool(setup == shop.SetupOf(start)))
+// clear withdraws what the panel has published, when a run that is not a shop is shown.
+func (s *shopPanel) clear() {
+	if s.run != nil {
+		s.run = nil
+		s.view.DropAttr(Whole, "data-told")
 	}
-	s.view.SetAttr(Whole, "data-shop", string(shop.SetupOf(start)))
-	s.view.SetAttr(labpart.Watchdog, "aria-checked", strconv.FormatBool(start.Clients[0].Watchdog > 0))
-	s.view.SetAttr(FencingSwitch, "aria-checked", strconv.FormatBool(s.experiments.fenced()))
 }
 
 // drawHint writes the hint for a mouse and for a touch screen. The stylesheet shows one of them.

@@ -63,6 +63,7 @@ type Stage struct {
 	taps        taps
 	shop        shopControls
 	shopPanel   shopPanel
+	lock        lockPanel
 	story       storyPanel
 
 	// The room.
@@ -175,11 +176,12 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 			playback: &s.playback, history: &s.history, switcher: &s.switcher, editor: &s.editor, replay: &s.replay,
 			faults: &s.faults, inRoom: inRoom,
 		},
-		shop:      shopControls{view: view, playback: &s.playback, history: &s.history, editor: &s.editor, experiments: &s.experiments, inRoom: inRoom},
-		shopPanel: shopPanel{view: view, answer: &s.answer, phrases: phrases, figure: f, playback: &s.playback, experiments: &s.experiments},
+		shop:      shopControls{view: view, playback: &s.playback, history: &s.history, editor: &s.editor, inRoom: inRoom},
+		shopPanel: shopPanel{view: view, answer: &s.answer, phrases: phrases, figure: f, playback: &s.playback},
+		lock:      lockPanel{view: view, playback: &s.playback, history: &s.history, editor: &s.editor, replay: &s.replay, shop: &s.shop},
 		story: storyPanel{
 			view: view, phrases: phrases, figure: f,
-			playback: &s.playback, cache: &s.cache, dialogs: &s.dialogs, answer: &s.answer, panel: &s.panel,
+			playback: &s.playback, history: &s.history, cache: &s.cache, dialogs: &s.dialogs, answer: &s.answer, panel: &s.panel,
 		},
 
 		whatIf:   whatIf{view: view, phrases: phrases, answer: &s.answer, playback: &s.playback, faults: &s.faultList},

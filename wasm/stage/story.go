@@ -34,6 +34,7 @@ type storyPanel struct {
 	phrases  phrase.Catalog
 	figure   *viewer.Figure
 	playback *playback
+	history  *history
 	cache    *runCache
 	dialogs  *dialogs
 	answer   *answerPanel
@@ -51,6 +52,7 @@ type storyInputs struct {
 	run, before          *loadedRun
 	events, eventsBefore int
 	phase                string // of the challenge, or ""
+	rowEnded             bool   // the run is a row's, and the playhead is at its end
 }
 
 func (s *storyPanel) draw() {
@@ -68,10 +70,12 @@ func (s *storyPanel) draw() {
 
 func (s *storyPanel) inputs() storyInputs {
 	l, phase := s.playback.shown, s.panel.shown.phase
+	rowEnded := rowOf(s.history.current()) != "" && l.player.AtEnd()
 	switch {
 	case !l.answered() || !timechart.HasStory(l.events[0]):
-	case l.puzzle == nil && s.answer.reached == l:
-		return storyInputs{run: l, events: len(l.events)}
+		return storyInputs{rowEnded: rowEnded}
+	case rowEnded, l.puzzle == nil && s.answer.reached == l:
+		return storyInputs{run: l, events: len(l.events), rowEnded: rowEnded}
 	case l.puzzle != nil && (l.attempted() || len(l.puzzle.taps.Solution) == 0):
 		in := storyInputs{run: l, events: len(l.events), phase: phase}
 		if before := s.loadBefore(l); before != nil {
@@ -116,10 +120,17 @@ func (s *storyPanel) publish(v storyView) {
 	l, before := s.shown.run, s.shown.before
 	if l == nil {
 		v.SetStory(nil, false)
-		s.view.DropAttr(Whole, "data-story")
+		if s.shown.rowEnded { // it rests on its ordinary lanes
+			s.view.SetAttr(Whole, "data-story", storyRests)
+		} else {
+			s.view.DropAttr(Whole, "data-story")
+		}
 		return
 	}
 	story, state := &timechart.Story{Words: s.phrases, Recent: l.puzzle == nil}, storyOffered
+	if s.shown.rowEnded {
+		story.Recent, state = false, storyRests
+	}
 	last := timechart.Run{Events: l.events, Answer: l.answer}
 	if l.puzzle != nil {
 		card, repair := v.Repair(l.puzzle.Name, l.link)

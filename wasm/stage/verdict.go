@@ -73,7 +73,11 @@ func (v *verdictPanel) drawDecided() {
 	_, atBeat := p.BeatStop()
 	telling := (p.Playing() || atBeat) && !p.Moment().Told() // the verdict would replace a beat
 	decided := v.outcome != nil && p.Ready() && (v.asked || p.AtEnd() || !telling && p.StepTime(p.Shown()) >= v.decidedAt)
-	if deciding := !decided && p.Playing(); decided != v.decided || deciding != v.deciding {
+	v.setDecided(decided, !decided && p.Playing())
+}
+
+func (v *verdictPanel) setDecided(decided, deciding bool) {
+	if decided != v.decided || deciding != v.deciding {
 		v.decided, v.deciding = decided, deciding
 		setFlag(v.view, Whole, "data-deciding", deciding)
 		setFlag(v.view, Whole, "data-decided", decided)

@@ -140,6 +140,19 @@ func (t *Tree) Delete(i int) {
 	t.commit(snapshot{branches, current})
 }
 
+// InOneStep makes the changes of edit as a single undo step, or makes none if edit fails.
+func (t *Tree) InOneStep(edit func(*Tree) error) error {
+	draft := Tree{state: t.state}
+	if err := edit(&draft); err != nil {
+		return err
+	}
+	if draft.CanUndo() {
+		t.commit(draft.state)
+	}
+	t.Choose(draft.Current())
+	return nil
+}
+
 // commit replaces the current state and records an undo step.
 func (t *Tree) commit(to snapshot) {
 	if len(t.undo) == maxUndo {

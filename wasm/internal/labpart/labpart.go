@@ -8,8 +8,7 @@ const (
 	Faults                 // the list of the visitor's faults
 	Story                  // the shop's beats since the last fault
 	Answer                 // the answer to the last fault
-	Watchdog               // the shop's switch
 	Headline               // of a challenge's answer
 	StoryAside             // the hidden story that Share saves
-	Setups                 // the first of the shop's three setup buttons
+	Panel                  // "Your lock"
 )

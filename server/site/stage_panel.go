@@ -1,0 +1,46 @@
+package site
+
+import (
+	"slices"
+
+	"lockstep/internal/playground/shop"
+	"lockstep/server/internal/lockpanel"
+)
+
+// panelView is the data for panel.html: the fields that apply to the page's own lock.
+type panelView struct {
+	fields []lockpanel.Field
+	view   *view
+}
+
+// panelField is a control of the panel. One that does not apply is hidden until a change needs it.
+type panelField struct {
+	Name, Label, Text string
+	On, Hidden        bool
+}
+
+// Field returns the named control.
+func (p *panelView) Field(name string) panelField {
+	control := panelField{Name: name, Label: p.view.Say("rows.field." + name), Hidden: true}
+	if i := slices.IndexFunc(p.fields, func(f lockpanel.Field) bool { return f.Name == name }); i >= 0 {
+		control.Text, control.On, control.Hidden = p.fields[i].Text, p.fields[i].Value == "on", false
+	}
+	return control
+}
+
+// Setups returns the first options of the Setup menu.
+func (*panelView) Setups() []shop.Setup { return shop.Setups[:] }
+
+// panelParams maps parameters to the panel's fields that set them.
+var panelParams = map[string]string{
+	"lock.ttl": "ttl", "cluster.independent": "nodes", "cluster.replicated.replicas": "replicas", "cluster.replicated.lag": "lag",
+}
+
+// replaces reports whether the panel has a field of the parameter form.
+func (p *panelView) replaces(f field) bool {
+	name, ok := panelParams[f.Name]
+	return ok && !p.Field(name).Hidden
+}
+
+// Rows returns the ids of all the rows that a lock can have.
+func (*panelView) Rows() []string { return []string{"none", "pause", "slow", "crash", "split"} }

@@ -1,0 +1,31 @@
+// The reply of GET /LANG/rows. See server/internal/lockpanel.
+
+export interface Field {
+  name: string;
+  value: string;
+  text: string;
+}
+
+export interface Row {
+  id: string;
+  state: "breaks" | "fenced" | "blocked" | "survived" | "unchecked";
+  title: string;
+  result: string;
+  note?: string;
+  detail?: string;
+  run?: string;
+  remedies?: { name: string; label: string }[];
+  lesson?: { href: string; title: string };
+}
+
+export interface Lock {
+  run: string;
+  fields: Field[];
+  assumes?: string;
+  rows?: Row[];
+}
+
+export interface Refusal {
+  error: string;
+  field?: string;
+}
