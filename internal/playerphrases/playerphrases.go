@@ -23,7 +23,7 @@ func Select(all phrase.Catalog) phrase.Catalog {
 func serverOnly(key string) bool {
 	topic, rest, _ := strings.Cut(key, ".")
 	switch topic {
-	case "site", "ask", "explore", "model", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room",
+	case "site", "panel", "ask", "explore", "model", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room",
 		"check", "check-output", "driver", "feedback", "grading", "fault-answer":
 		return true
 	case "verdict":

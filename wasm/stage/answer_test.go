@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockstep/internal/picture/pacing"
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
@@ -39,7 +40,7 @@ func TestAnAnswerStaysAndOnlyDamageOrARejectionRests(t *testing.T) {
 		r.s.Do("tap", c.target)
 		if c.fenced {
 			r.awaitAnswer()
-			r.s.Do("fencing", "off")
+			r.s.Do("lock", r.withSwitch(shop.Fencing))
 		}
 		if text := r.awaitAnswer(); !strings.Contains(text, c.says) || !strings.Contains(text, c.hint) {
 			t.Errorf("%+v: %s", c, text)

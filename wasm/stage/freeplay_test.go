@@ -22,7 +22,7 @@ func (r *harness) playFor(d wall.Span) {
 
 func openRedlockShop(t *testing.T) *harness {
 	r := openShop(t, 0)
-	r.s.Do("setup", "redlock")
+	r.s.Do("lock", r.withSetup(shop.Redlock))
 	r.playFor(5 * wall.Second)
 	r.settle()
 	return r
@@ -97,7 +97,7 @@ func TestAnotherSetupKeepsTheFaultsThatApply(t *testing.T) {
 		setup shop.Setup
 		down  string
 	}{{shop.Redlock, "n1 n2"}, {shop.Single, "n1"}, {shop.Sentinel, "n1"}} {
-		r.s.Do("setup", string(c.setup))
+		r.s.Do("lock", r.withSetup(c.setup))
 		r.answer()
 		r.f.Player().SeekTo(trace.Time(3*trace.Second), -1)
 		st := r.f.Player().State()

@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -144,7 +145,11 @@ func (p *paramsForm) restart(change func(*run.Run)) {
 	if p.inChallenge || row != "" {
 		at = 0 // an attempt is replayed from the start, and the time of a row belongs to another run
 	}
-	p.editor.showNewBranch(&transition{at: at, happened: -1, play: wasPlaying})
+	to := &transition{at: at, happened: -1, play: wasPlaying}
+	if showsShop(p.view, p.playback) && p.playback.shown.player.Moment().Telling == pacing.ByBeats {
+		to.at, to.onShown = 0, func() { p.playback.playUnlessStill() } // a waiting shop would not show the change
+	}
+	p.editor.showNewBranch(to)
 	if p.playback.incoming == nil {
 		p.dialogs.close()
 	}

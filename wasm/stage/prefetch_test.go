@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockstep/internal/picture/pacing"
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
@@ -37,7 +38,7 @@ func TestARunInPartsPlaysLikeTheWholeRun(t *testing.T) {
 		whole.s.prefetch.inRoom = true
 		both := []*harness{parts, whole}
 		for _, r := range both {
-			r.do("setup", c[0])
+			r.do("lock", r.withSetup(shop.Setup(c[0])))
 			for _, target := range c[1:] {
 				r.s.Do("tap", target)
 				r.playFor(200 * wall.Millisecond)
@@ -76,7 +77,7 @@ func TestMovesBeyondAPartLoadTheRest(t *testing.T) {
 		"seek":     func(r *harness) { r.f.Player().SeekTo(trace.Time(20*trace.Second), -1) },
 		"details":  func(r *harness) { r.f.SetTelling(pacing.ByEvents, false) },
 		"verdict":  func(r *harness) { r.s.Do("verdict", "") },
-		"fencing":  func(r *harness) { r.s.Do("fencing", "off") },
+		"fencing":  func(r *harness) { r.s.Do("lock", r.withSwitch(shop.Fencing)) },
 	} {
 		var screens []string
 		for _, whole := range []bool{false, true} {

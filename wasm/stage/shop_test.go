@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/picture/pacing"
 	"lockstep/internal/playground/shop"
+	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
@@ -62,7 +63,7 @@ func TestShopBreaksAndFencingReplaysTheSameOrder(t *testing.T) {
 	if !strings.Contains(r.fig.text[viewer.Narration], "overwrites") || !strings.Contains(r.view.html[labpart.Hint], "Turn on Fencing") {
 		t.Errorf("an order later, the caption is %q and the hint %q", r.fig.text[viewer.Narration], r.view.html[labpart.Hint])
 	}
-	r.s.Do("fencing", "off")
+	r.s.Do("lock", r.withSwitch(shop.Fencing))
 	r.answer()
 	if st := r.drawnState(); !st.Nodes[0].Down || st.Client("A").Belief == nil || st.Client("B").Belief == nil || !r.f.Player().Playing() {
 		t.Errorf("the replay starts at %v, want the second holder's acquisition", r.f.Player().Time())
@@ -169,7 +170,8 @@ func TestOnlyAnUntouchedShopReopensByItself(t *testing.T) {
 func TestSettingsNeverUseUpTheBranches(t *testing.T) {
 	r := openShop(t, 0)
 	for _, setup := range slices.Repeat(shop.Setups[:], 3) {
-		for _, command := range [][2]string{{"reopen"}, {"setup", string(setup)}, {"watchdog"}, {"tap", "node:n1"}} {
+		renewed := r.changedLock(func(lock *run.Run) { setup.Apply(lock); shop.Watchdog.Set(lock, setup != shop.Sentinel) })
+		for _, command := range [][2]string{{"reopen"}, {"lock", r.withSetup(setup)}, {"lock", renewed}, {"tap", "node:n1"}} {
 			r.s.Do(command[0], command[1])
 			r.answer()
 			r.frame()
