@@ -140,7 +140,12 @@ func TestFormOfThePage(t *testing.T) {
 			t.Errorf("%s has no label", e.attr["name"])
 		}
 	}
-	for _, want := range []string{"lock.ttl", "lock.kind", "cluster.independent", "clients.B.work.takes", "resources.invoice-42.guard", "network.latency", "seed"} {
+	for param, name := range map[string]string{"lock.ttl": "ttl", "cluster.independent": "nodes"} {
+		if input, _ := find(list, "input", "name", name); input.attr["value"] == "" || slices.Contains(names, param) {
+			t.Errorf("%s must be in the panel, and only there", param)
+		}
+	}
+	for _, want := range []string{"lock.retries", "lock.kind", "clients.B.work.takes", "resources.invoice-42.guard", "network.latency", "seed"} {
 		if !slices.Contains(names, want) {
 			t.Errorf("the form has no %s among %q", want, names)
 		}

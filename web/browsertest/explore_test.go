@@ -15,6 +15,9 @@ import (
 func (g stage) findFailure(want string) {
 	g.t.Helper()
 	g.wait(`document.querySelector("[data-explore]:enabled") !== null`)
+	if g.exists("#stage:not(.detailed) #tools [data-explore]") {
+		g.enterOn(".more")
+	}
 	eval[bool](g.tab, `(document.querySelector("[data-explore]").focus(), true)`)
 	g.press(kb.Enter)
 	g.wait(fmt.Sprintf(`document.querySelector("#explore[open]")?.innerText.includes(%q) === true`, want))

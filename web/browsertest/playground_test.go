@@ -12,15 +12,19 @@ func TestPlaygroundFirstVisit(t *testing.T) {
 	for _, s := range smallScreens {
 		runParallel(t, fmt.Sprint(s.width), func(t *testing.T) {
 			g := waitStage(open(t, serve(t).address+"en/play/sandbox", s))
-			g.waitOnScreen("[data-do=fencing]")
-			g.pressAction(keyboard, "experiment")
-			g.waitOnScreen(".host .damaged")
-			g.pressAction(keyboard, "fencing")
-			g.waitOnScreen(".host [data-part^=bounce]")
-			g.waitOnScreen("[data-answer=protected] .answer")
-			if n := eval[int](g.tab, `[...document.querySelectorAll("#stage :is(a, button, input, select, summary):not(.own-faults *)")].filter(el => el.checkVisibility()).length`); n > 12 {
-				t.Errorf("the playground shows %d controls, want at most 12", n)
+			g.waitOnScreen(fencingSwitch)
+			g.openRow("pause")
+			g.waitForText("[data-answer=damaged] .answer", "charged twice")
+			g.enterOn(fencingSwitch)
+			g.waitForText("[data-answer=protected] .answer", "fencing rejected")
+			if n := eval[int](g.tab, `[...document.querySelectorAll("#stage :is(a, button, input, select, summary):not(.lock-row)")].filter(el => el.checkVisibility()).length`); n > 12 {
+				t.Errorf("the playground shows %d controls beside its rows, want at most 12", n)
 			}
+			for _, found := range g.axeViolations(needAxe(t)) {
+				t.Error(found)
+			}
+			g.pressAction(keyboard, "watch-row")
+			g.wait(`document.activeElement.dataset.do === "play"`)
 			g.enterOn(".more")
 			g.waitOnScreen(".branches [aria-pressed=true]")
 			g.enterOn("[data-do=view][data-arg=events]")
@@ -32,10 +36,20 @@ func TestPlaygroundFirstVisit(t *testing.T) {
 				t.Error(found)
 			}
 
-			g.enterOn("button.details")
+			g.useTool(".details")
 			g.wait(`!document.querySelector(".host .scene-simple")`)
 
-			g.enterOn(".stage-links .pick")
+			g.chooseSetup("scenarios")
+			g.waitOnScreen("#start-here")
+			if n := g.count("#scenarios details[open] li"); n != 9 {
+				t.Errorf("the list opens on %d scenarios, want the shop and eight more", n)
+			}
+			if s.touch {
+				if g.exists("#scenarios input:focus") {
+					t.Error("the search raises the keyboard before a tap")
+				}
+				g.clickOn("#scenarios input")
+			}
 			g.wait(`document.activeElement.type === "search"`)
 			g.typeLine("xyzzy")
 			if !g.visible(".no-match") {

@@ -35,13 +35,11 @@ func (g stage) waitOutcome(outcome string) {
 func TestBreakRepairAndSearchInThePlayground(t *testing.T) {
 	t.Parallel()
 	g := waitStage(open(t, serve(t).address+"en/play/sandbox", desktop))
-	g.speedUp()
-	g.waitOnScreen("[data-do=fencing]")
-	g.pressAction(keyboard, "experiment")
+	g.openRow("pause")
 	g.waitOutcome("broken")
 	g.searchAndClose("already fails", "charged twice", "lock expired")
 
-	g.pressAction(keyboard, "fencing")
+	g.enterOn(fencingSwitch)
 	g.waitForText("[data-part=verdict]", "stale write was rejected")
 	g.searchAndClose("No failure found in", "not a proof")
 }

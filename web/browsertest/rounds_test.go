@@ -277,7 +277,7 @@ func TestLanesShowTheStoryOfTheLastFault(t *testing.T) {
 	g := waitStage(b)
 	g.clickOn(`.host > svg [data-thing="node:s1"]`)
 	b.wait(`document.querySelector("#stage[data-story]") || (document.querySelector("[data-do=step]").click(), false)`)
-	g.clickOn(".show-lanes")
+	g.useTool(".show-lanes")
 	b.waitForText(".host .scene-story", "s1 crashes")
 	eval[bool](b, `document.querySelector("#stage [data-part=scrubber]").focus(), true`)
 	b.press(kb.End)
@@ -286,10 +286,10 @@ func TestLanesShowTheStoryOfTheLastFault(t *testing.T) {
 		t.Fatal("the closed shop offers no story")
 	}
 	b.waitForText(".host .scene-story", "s1 crashes")
-	g.clickOn("#stage [data-do=undo]")
+	g.useTool("[data-do=undo]")
 	b.wait(`document.querySelector(".host .scene-motion") && !document.querySelector("#stage[data-lanes]")`)
 
-	// On a phone, the button is a screen below the picture that it changes.
+	// On a phone, the picture may have been scrolled out of sight.
 	b.resize(screen{width: 375, height: 553, reducedMotion: true})
 	eval[bool](b, `scrollTo({top: 1e4, behavior: "instant"}), document.querySelector(".show-lanes").click(), true`)
 	b.waitInViewport(".host > svg")

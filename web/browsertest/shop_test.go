@@ -31,7 +31,7 @@ func TestShopOversellsUntilItIsFenced(t *testing.T) {
 	g.speedUp()
 	g.waitForText(".host .damaged", "= 21, not 20")
 	g.waitForText("[data-mode=paused][data-answer=damaged] .answer", "n2 took over before A’s key was copied")
-	g.clickOn("[data-do=fencing]")
+	g.clickOn(fencingSwitch)
 	g.waitForText(".shop-story", "Rejected")
 	g.waitOnScreen("[data-mode=paused][data-answer=protected] .hint-lesson")
 	if g.count(".host .damaged") > 0 {
@@ -109,7 +109,7 @@ const tapJS = `(async stage => {
 func BenchmarkTap(b *testing.B) {
 	g := open(b, serve(b).address+"en/play?free", screen{width: 1366, height: 768})
 	g.wait(shopWaits)
-	g.clickOn("[data-do=setup][data-arg=redlock]")
+	g.chooseSetup("redlock")
 	g.wait(`document.getElementById("stage").dataset.shop === "redlock" && document.querySelector("[data-part=verdict]").dataset.outcome === "ok"`)
 	var taps, trips []float64
 	for b.Loop() {

@@ -192,7 +192,7 @@ func TestStageUnderAPathPrefix(t *testing.T) {
 	t.Parallel()
 	f := serveWithPrefix(t, "/tools/lockstep/")
 	b := open(t, f.address+"en/play?free", desktop)
-	b.clickOn(".stage-links .pick")
+	waitStage(b).chooseSetup("scenarios")
 	b.follow(`main a[href$="play/failover"]`)
 	g := waitStage(b)
 	g.injectFault(keyboard, "node:n2", "Crash", "Stay down")

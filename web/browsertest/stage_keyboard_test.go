@@ -223,7 +223,7 @@ func testIMEEnterDoesNotSubmit(t *testing.T, f *frontend) {
 		{"params", func() {
 			g.pressAction(mouse, "params")
 			g.waitOpen("params")
-			eval[bool](g.tab, `document.querySelector('[data-form=params] [name="lock.ttl"]').focus(), true`)
+			eval[bool](g.tab, `document.querySelector('[data-form=params] [name="lock.retry_delay"]').focus(), true`)
 		}},
 	} {
 		field.open()

@@ -24,11 +24,11 @@ func testParameters(t *testing.T, f *frontend) {
 	for i, device := range []inputDevice{mouse, keyboard} {
 		g.pressAction(device, "params")
 		g.waitOpen("params")
-		g.changeRun(func() { set("lock.ttl", []string{"150ms", "160ms"}[i]) })
+		g.changeRun(func() { set("clients.A.work.takes", []string{"15s", "16s"}[i]) })
 		g.waitClosed()
 		r := g.run()
-		if len(r.Params) != 1 || r.Params[0].Name != "lock.ttl" || r.Seed != 0 {
-			t.Fatalf("by %s: params = %v, seed = %d; want only lock.ttl and seed 0", device.name, r.Params, r.Seed)
+		if len(r.Params) != 1 || r.Params[0].Name != "clients.A.work.takes" || r.Seed != 0 {
+			t.Fatalf("by %s: params = %v, seed = %d; want only clients.A.work.takes and seed 0", device.name, r.Params, r.Seed)
 		}
 		want := expectedVerdict(t, simulate(t, r))
 		if got := g.verdict(); got != want || got == before {
@@ -43,17 +43,17 @@ func testParameters(t *testing.T, f *frontend) {
 	// An invalid value shows an error and keeps the dialog open.
 	g.pressAction(mouse, "params")
 	g.waitOpen("params")
-	if got := eval[string](g.tab, `document.querySelector('[data-form=params] [name="lock.ttl"]').value`); got != "160ms" {
-		t.Errorf("TTL field = %q, want 160ms", got)
+	if got := eval[string](g.tab, `document.querySelector('[data-form=params] [name="clients.A.work.takes"]').value`); got != "16s" {
+		t.Errorf("work field = %q, want 16s", got)
 	}
 	fragment := eval[string](g.tab, branchesFragmentJS)
-	set("lock.ttl", "soon")
-	if !eval[bool](g.tab, `document.querySelector('[data-form=params] [name="lock.ttl"]').matches(":invalid")`) || g.count(dialog("params")) != 1 {
-		t.Error("the TTL “soon” was accepted")
+	set("clients.A.work.takes", "soon")
+	if !eval[bool](g.tab, `document.querySelector('[data-form=params] [name="clients.A.work.takes"]').matches(":invalid")`) || g.count(dialog("params")) != 1 {
+		t.Error("the duration “soon” was accepted")
 	}
-	set("lock.ttl", "160ms")
+	set("clients.A.work.takes", "16s")
 	g.wait(g.part("params-problem") + `.textContent.startsWith("Nothing changed")`)
-	set("cluster.independent", "99")
+	set("lock.retries", "9999")
 	g.wait(`!` + g.part("params-problem") + `.textContent.startsWith("Nothing changed")`)
 	if now := eval[string](g.tab, branchesFragmentJS); now != fragment {
 		t.Errorf("invalid parameters reached the URL: %s", now)

@@ -27,6 +27,8 @@ interface ViewerState {
   shop?: string; // the shop's setup
   shopHint?: string; // the key of its hint
   told?: string; // the tone of its caption
+  lock?: string; // the run that the panel describes, without its faults
+  row?: string; // the id of the panel's open row
 
   challenge?: string; // the one that is being played, as SLUG/ID
   phase?: "waiting" | "browsing" | "playing" | "missed" | "solved" | "watched" | "finished"; // see wasm/stage/challengepanel.go
@@ -54,6 +56,7 @@ interface ServedState {
   compareLabel?: string;
   autoplay?: "";
   rounds?: "";
+  panel?: "";
   live?: string; // the kind of a live room
   prediction?: string; // the id of a live demo's prediction
   offline?: string; // its words for a failed request
@@ -94,6 +97,6 @@ export type Command =
   | "hands" | "thing" | "offer" | "amount" | "other" | "menu-back" | "tap" | "remove-fault"
   | "branch" | "branch-menu" | "rename" | "delete" | "undo" | "redo" | "compare" | "compare-to" | "compare-end" | "difference"
   | "share" | "copy" | "params" | "seed" | "tab" | "view" | "tab-step" | "keys" | "play-step" | "show-step"
-  | "failure" | "start-over" | "experiment" | "fencing" | "setup" | "watchdog" | "reopen"
+  | "failure" | "start-over" | "experiment" | "fencing" | "lock" | "row" | "watch-row" | "reopen"
   // a challenge: wasm/stage/challengemoves.go
   | "card" | "adjust" | "moment" | "challenge" | "result" | "replay" | "try-again" | "solution" | "finish";

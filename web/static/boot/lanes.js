@@ -41,7 +41,7 @@ for (const figure of document.querySelectorAll("figure.player")) {
     if (story === lastStory) return;
     clearTimeout(timer);
     if (lastStory && lastStory !== "grows") show("");
-    if (story === "rests") timer = window.setTimeout(() => show("whole"), lastStory ? holdMillis : 0);
+    if (story === "rests") timer = window.setTimeout(() => show("whole"), lastStory && !hasState(figure, "row") ? holdMillis : 0);
     lastStory = story;
   });
 }

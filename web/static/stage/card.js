@@ -1,10 +1,11 @@
 // The layout of the playground and of challenges: a card of controls beside one view.
+import { find } from "../../lib/dom.js";
 import { hasState, stateOf, watchState } from "../../lib/figure.js";
 
 export function setUpCard() {
   const stage = document.getElementById("stage");
   const editor = document.getElementById("program");
-  const card = editor ?? stage?.querySelector(".lab, .goals");
+  const card = editor ?? stage?.querySelector(".lab, .lock-panel, .goals");
   if (!stage || !card) return;
 
   lockstepViewer.onStart(() => {
@@ -18,8 +19,12 @@ export function setUpCard() {
       toggle.setAttribute("aria-expanded", String(expand));
       stage.classList.toggle("detailed", expand || editor !== null);
       lockstepViewer.send("resized", stage);
+      if (toggle.closest("#tools")) (expand ? toggle : find(".more", stage))?.focus({ preventScroll: true }); // it moves between the menu and the toolbar
     });
   });
+
+  // These tools are not the viewer's commands, which close the menu by themselves.
+  stage.querySelector(".panel-tools")?.addEventListener("click", () => document.getElementById("tools")?.hidePopover(), true);
 
   // A failed check opens on its lanes, which show the whole cause at once. Playing it shows the animation.
   const failure = document.querySelector(".check-replay");
@@ -52,7 +57,7 @@ export function setUpCard() {
 
   for (const button of stage.querySelectorAll("[data-do=start-over]")) {
     button.addEventListener("click", () => {
-      const first = card.querySelector(".field :is(input, select), .experiments button, .setups button");
+      const first = card.querySelector(".field :is(input, select), .experiments button, .lock-switch:not([hidden])");
       if (first instanceof HTMLElement) first.focus({ preventScroll: true });
       scrollTo(0, 0);
     });

@@ -8,19 +8,20 @@ export function setUpPicker() {
   /** @returns {HTMLAnchorElement | null} */
   const firstMatch = () => picker.querySelector("li:not([hidden]) a");
 
-  // The autofocus attribute is blocked in an embedded page.
+  // The autofocus attribute is blocked in an embedded page. On a touch screen, the keyboard would cover the list.
   picker.addEventListener("toggle", () => {
-    if (picker.checkVisibility()) search.focus({ preventScroll: true });
+    if (picker.checkVisibility() && !matchMedia("(pointer: coarse)").matches) search.focus({ preventScroll: true });
   });
 
   search.addEventListener("input", () => {
     const words = search.value.toLowerCase().split(/\s+/);
-    for (const group of picker.querySelectorAll("section")) {
+    for (const [i, group] of picker.querySelectorAll("details").entries()) {
       for (const item of group.querySelectorAll("li")) {
         const text = `${item.dataset.id} ${item.textContent} ${group.querySelector("h2")?.textContent}`.toLowerCase();
         item.hidden = !words.every((word) => text.includes(word));
       }
       group.hidden = !group.querySelector("li:not([hidden])");
+      group.open = i === 0 || search.value.trim() !== "";
     }
     picker.querySelector(".no-match")?.toggleAttribute("hidden", firstMatch() !== null);
   });
@@ -35,6 +36,7 @@ export function setUpPicker() {
     const linked = document.getElementById(hash.slice(1));
     if (!linked || !picker.contains(linked)) return false;
     picker.showPopover();
+    linked.closest("details")?.toggleAttribute("open", true);
     linked.scrollIntoView();
     return true;
   };

@@ -5,7 +5,7 @@ import { hasState, queueCommand, sendCommand, stateOf } from "../../lib/figure.j
 
 export function setUpTaps() {
   const stage = document.getElementById("stage");
-  if (!stage || !(stateOf(stage).live || stage.querySelector(".lab, .tap-hint, .goals"))) return;
+  if (!stage || !(stateOf(stage).live || stage.querySelector(".lab, .lock-panel, .tap-hint, .goals"))) return;
   const { live } = stateOf(stage); // then the server performs the taps and makes the menus
 
   const longPressMillis = 500;

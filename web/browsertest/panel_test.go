@@ -1,0 +1,110 @@
+//go:build browser
+
+package browsertest
+
+import (
+	"fmt"
+	"testing"
+)
+
+const fencingSwitch = ".lock-switch[name=fencing]"
+
+func lockRow(id string) string { return ".lock-row[value=" + id + "]" }
+
+func (b *tab) chooseSetup(value string) {
+	b.t.Helper()
+	eval[bool](b, fmt.Sprintf(`Object.assign(document.querySelector(".lock-panel [name=setup]"), {value: %q}).dispatchEvent(new Event("change"))`, value))
+}
+
+func (g stage) enterField(name, text string) {
+	g.t.Helper()
+	eval[bool](g.tab, `(field => (field.focus(), field.select(), true))(document.querySelector(".lock-panel [name=`+name+`]"))`)
+	g.typeLine(text)
+}
+
+// openRow presses a row by keyboard, and waits for its timeline.
+func (g stage) openRow(id string) {
+	g.t.Helper()
+	if !g.visible(".lock-rows") {
+		g.enterOn(".lock-fold")
+	}
+	g.enterOn(lockRow(id))
+	g.wait(`document.querySelector("#stage[data-row=` + id + `][data-lanes] .host .scene-story")`)
+}
+
+// useTool presses a button in the Tools menu by keyboard.
+func (g stage) useTool(selector string) {
+	g.t.Helper()
+	g.enterOn(".more")
+	g.enterOn("#tools " + selector)
+}
+
+func TestPanelFromALockToItsRemedy(t *testing.T) {
+	t.Parallel()
+	f := serve(t)
+	g := waitStage(open(t, f.address+"en/play?free", laptopScreen))
+	g.allowErrors("400", "ERR_ABORTED")
+	g.chooseSetup("single")
+	g.enterField("ttl", "30")
+	g.enterField("work", "2秒")
+	g.waitForText(lockRow("pause"), "about 28")
+	g.wait(`/^30\ss$/.test(document.querySelector("[name=ttl]").value)`)
+
+	g.enterField("ttl", "soon")
+	g.waitOnScreen("#lock-problem-ttl")
+	g.waitForText(lockRow("pause"), "about 28")
+
+	g.openRow("crash")
+	g.waitForText(".answer", "sold twice")
+	g.enterOn(".row-advice [name=fsync]")
+	g.waitForText("[data-answer=protected] .answer", "fsync")
+	g.waitOnScreen(".row-advice [name=fsync][aria-checked=true]")
+
+	g.openRow("pause")
+	g.waitForText(".answer", "pause")
+	g.waitURLSynced()
+	g.navigate(f.address + "ms/play#" + g.fragment())
+	g.waitForText(lockRow("pause")+"[aria-pressed=true]", "28")
+	g.waitOnScreen(".host .scene-story")
+	g.pressAction(keyboard, "watch-row")
+	g.wait(`document.querySelector(".host .scene-motion") && document.activeElement.dataset.do === "play"`)
+	g.enterOn(lockRow("pause"))
+	g.wait(`document.querySelector("#stage[data-shop=single]:not([data-row])")`)
+}
+
+func TestPanelNeverShowsStaleRows(t *testing.T) {
+	t.Parallel()
+	g := waitStage(open(t, serve(t).address+"en/play/first-lock", laptopScreen))
+	g.waitForText(lockRow("pause"), "Breaks")
+	eval[bool](g.tab, `(real => {
+		window.held = [];
+		window.fetch = (url, {signal}) => url.includes("only=") ? real(url)
+			: new Promise((resolve, fail) => held.push({signal, fail, answer: () => real(url).then(resolve)}));
+		return true;
+	})(fetch)`)
+	for i, ttl := range []string{"20s", "40s"} {
+		g.enterField("ttl", ttl)
+		g.wait(fmt.Sprint("held.length === ", i+1))
+		g.waitForText(lockRow("pause"), "Testing")
+	}
+	if !eval[bool](g.tab, `held[0].answer().then(() => (held[1].fail(), held[0].signal.aborted))`) {
+		t.Error("the older request was not canceled")
+	}
+	g.waitForText(".lock-status", "not been tested")
+	if g.count(".lock-row[data-state=breaks]") > 0 {
+		t.Error("the rows of an earlier lock are shown")
+	}
+	g.enterOn(".lock-status button")
+	g.wait("held.length === 3")
+	eval[bool](g.tab, `held[2].answer().then(() => true)`)
+	g.waitForText(lockRow("pause"), "Breaks")
+}
+
+func TestPanelRowReachesARoom(t *testing.T) {
+	t.Parallel()
+	room := openRoom(t, serve(t), "en/play/shop")
+	viewer := room.join(t, "en", phone)
+	room.presenter.openRow("pause")
+	viewer.waitOnScreen(".host .scene-story")
+	viewer.waitForText(".answer", "sold twice")
+}
