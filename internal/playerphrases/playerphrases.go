@@ -26,6 +26,8 @@ func serverOnly(key string) bool {
 	case "site", "panel", "ask", "explore", "model", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room",
 		"check", "check-output", "driver", "feedback", "grading", "fault-answer":
 		return true
+	case "rows":
+		return !strings.HasPrefix(rest, "title.")
 	case "verdict":
 		return !slices.Contains(trace.Outcomes, rest)
 	}

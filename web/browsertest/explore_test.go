@@ -18,7 +18,7 @@ func (g stage) findFailure(want string) {
 	if g.exists("#stage:not(.detailed) #tools [data-explore]") {
 		g.enterOn(".more")
 	}
-	eval[bool](g.tab, `(document.querySelector("[data-explore]").focus(), true)`)
+	eval[bool](g.tab, `([...document.querySelectorAll("[data-explore]")].find(el => el.checkVisibility()).focus(), true)`)
 	g.press(kb.Enter)
 	g.wait(fmt.Sprintf(`document.querySelector("#explore[open]")?.innerText.includes(%q) === true`, want))
 }

@@ -137,6 +137,7 @@ for (const button of rowButtons) {
     openRow = openRow === button.value ? "" : button.value;
     setAhead(true);
     update();
+    if (openRow && fold.checkVisibility()) results.scrollIntoView(); // the picture is below the rows
   });
 }
 part(".lock-status > button").addEventListener("click", update);

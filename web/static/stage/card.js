@@ -8,20 +8,20 @@ export function setUpCard() {
   const card = editor ?? stage?.querySelector(".lab, .lock-panel, .goals");
   if (!stage || !card) return;
 
-  lockstepViewer.onStart(() => {
-    const toggle = stage.querySelector("button.details");
-    if (!(toggle instanceof HTMLButtonElement)) return;
-    toggle.disabled = false;
+  // Beside the lock panel, Show details is in the menu, and Hide details is a second button outside it.
+  const toggles = [...stage.querySelectorAll(/** @type {"button"} */ ("button.details"))];
+  for (const toggle of toggles) {
+    lockstepViewer.onStart(() => { toggle.disabled = false; });
     toggle.addEventListener("click", () => {
       const expand = hasState(stage, "detail");
       if (expand) delete stateOf(stage).detail;
       else stateOf(stage).detail = toggle.value;
-      toggle.setAttribute("aria-expanded", String(expand));
+      for (const each of toggles) each.setAttribute("aria-expanded", String(expand));
       stage.classList.toggle("detailed", expand || editor !== null);
       lockstepViewer.send("resized", stage);
-      if (toggle.closest("#tools")) (expand ? toggle : find(".more", stage))?.focus({ preventScroll: true }); // it moves between the menu and the toolbar
+      if (!toggle.checkVisibility()) find(expand ? ".stage-links .details" : ".more", stage)?.focus({ preventScroll: true });
     });
-  });
+  }
 
   // These tools are not the viewer's commands, which close the menu by themselves.
   stage.querySelector(".panel-tools")?.addEventListener("click", () => document.getElementById("tools")?.hidePopover(), true);
