@@ -28,6 +28,9 @@ type faultSet uint
 // TestCausesNameTheDecidingFaults replays every subset of the faults of failing runs. The causes should
 // name a minimal subset that does the same harm, and no fault that belongs to none. A trace does not show
 // a fault that only shifted the timing so that another one landed, so a few misses remain.
+//
+// The limits lie three standard deviations from the rates in docs/verdicts.md, which are those of
+// -oracle-seed 2000000, 3000000, 4000000 and 5000000. Do not tune the causes on those seeds.
 func TestCausesNameTheDecidingFaults(t *testing.T) {
 	const runs = 300
 	engine := world.NewEngine()
@@ -73,8 +76,8 @@ func TestCausesNameTheDecidingFaults(t *testing.T) {
 		}
 	}
 	t.Logf("of %d failing runs, %d name a deciding set, and %d name a fault that decided nothing", runs, complete, padded)
-	if 100*complete < 95*runs || 100*padded >= 10*runs {
-		t.Error("want at least 95% and under 10%")
+	if 100*complete < 89*runs || 100*padded >= 14*runs {
+		t.Error("want at least 89% and under 14%")
 	}
 }
 

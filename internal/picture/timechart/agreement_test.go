@@ -68,6 +68,7 @@ func TestAccountsOfRunsWithSeveralFaults(t *testing.T) {
 			watchdog + "cluster={single: {persistence: always}}; clients.A.work.takes=12s; ", "{at: 1s, crash: {node: n1, restart: 8s}}",
 			"expired mid-job at 5 s", "could not renew", "At 5 s: A’s lock expires",
 		},
+		{one, "{at: 1s, partition: {cut: [[A], [n1]]}}", "separated A from n1", "A finished before", "A: waits"},
 		{five, "{at: 1s, clock: {node: n1, jump: 10s}}", "one at a time", "4 of 5 nodes still have A’s key", "then 4 of 5 nodes"},
 		{five + "lock.quorum=4; lock.retries=0; ", "{at: 0s, partition: {cut: [[A, B], [n4, n5]]}}", "The quorum is 4 nodes, and no attempt got more than 3", "", "cut off"},
 	} {

@@ -276,7 +276,9 @@ func (p *storyPanel) omitNextOrders(answer trace.Time) {
 		next := func(b bar) bool { return b.who == who && b.from > wrote && b.style != unheldBar } // a key left behind still blocks the other client
 		involved := slices.ContainsFunc(p.overlaps, func(o overlap) bool { return o.from > wrote })
 		for _, b := range p.bars {
-			involved = involved || next(b) && b.style != waitBar && (b.from <= answer || b.style == workBar && b.to != never)
+			worked := b.style != waitBar && (b.from <= answer || b.style == workBar && b.to != never)
+			lockedOut := b.style == waitBar && p.timeline.At(p.last()).Obstacle(p.rows[row].id, p.start.Clients[who].Nodes) == availability.CutOff
+			involved = involved || next(b) && (worked || lockedOut)
 		}
 		if !involved {
 			p.bars = slices.DeleteFunc(p.bars, next)
