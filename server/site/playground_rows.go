@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"lockstep/internal/playground/shop"
+	"lockstep/server/internal/horizon"
 	"lockstep/server/internal/lockpanel"
 	"lockstep/server/internal/ratelimit"
 	"lockstep/server/lesson"
@@ -146,7 +147,7 @@ func (a *rowsAPI) rows(r *http.Request, setup *lockpanel.Setup) ([]lockpanel.Row
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), rowsTimeout)
 	defer cancel()
-	return a.cache.Compute(ctx, setup, newBorrower(ctx, a.library, a.runs))
+	return a.cache.Compute(ctx, setup, newBorrower(horizon.AllowAfterClients(ctx), a.library, a.runs))
 }
 
 func (a *rowsAPI) describe(lang string, setup *lockpanel.Setup, row *lockpanel.Row) rowReply {

@@ -41,6 +41,9 @@ func For(ctx context.Context, r *run.Run) Func {
 	if ctx.Value(writesKey{}) != nil {
 		return AfterWrites
 	}
+	if ctx.Value(clientsKey{}) != nil {
+		return AfterClients
+	}
 	minimum, allowed := ctx.Value(minimumKey{}).(trace.Time)
 	if !allowed || len(r.Actions) == 0 || len(r.Choices) > 0 {
 		return nil

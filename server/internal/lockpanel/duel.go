@@ -3,6 +3,7 @@ package lockpanel
 import (
 	"cmp"
 	"encoding/json"
+	"reflect"
 	"slices"
 	"strconv"
 
@@ -16,7 +17,7 @@ import (
 type Player func(r *run.Run, read func([]trace.Event)) error
 
 // maxSteps limits the events and heartbeats of all the runs of one panel.
-const maxSteps = 2_000_000
+const maxSteps = 6_000_000
 
 // A budget plays the runs of one panel. After an error, or beyond [maxSteps], every run is incomplete.
 type budget struct {
@@ -33,6 +34,8 @@ type duel struct {
 	holder, rival *world.Client
 
 	calm outcome // the run from which the holder's timings are read
+
+	reverse *duel // with the rival as the holder; nil unless that could be worse
 }
 
 // ordersOnce returns the setup with its assumptions, without faults, and with at least two clients
@@ -77,6 +80,20 @@ func (s *Setup) setStart(id trace.ClientID, t trace.Time) {
 }
 
 func newDuel(s *Setup, b *budget) *duel {
+	d := newOneWayDuel(s, b)
+	if !d.canAttack() || d.calm.damaged || len(d.config.Clients) > 2 {
+		return d
+	}
+	writesLater := d.rival.Job.WriteAt > min(d.holder.Job.WriteAt, d.rival.Job.Takes)
+	if writesLater || !reflect.DeepEqual(d.holder.Lock, d.rival.Lock) {
+		if swapped := d.starting(trace.Time(trace.Second), 0); swapped.compile() == nil {
+			d.reverse = newOneWayDuel(swapped, b)
+		}
+	}
+	return d
+}
+
+func newOneWayDuel(s *Setup, b *budget) *duel {
 	once, err := s.ordersOnce()
 	d := &duel{Setup: once, budget: b}
 	if err != nil {
@@ -154,6 +171,8 @@ type recipe struct {
 
 	lateStart trace.Duration // added to the holder's start
 	lateWrite trace.Duration // by how much the faults are expected to delay its write
+	prompt    bool           // the rival does not wait for a write that comes even later
+	seed      uint64         // added to that of the setup
 }
 
 // attack plays a recipe with the rival arriving just before the holder writes. A fault can slow either
@@ -164,14 +183,16 @@ func (d *duel) attack(r recipe) outcome {
 		if r.timed != nil {
 			faults = append(slices.Clip(faults), r.timed(arrival))
 		}
-		return d.play(d.starting(d.holder.Start.Add(r.lateStart), arrival), faults...)
+		s := d.starting(d.holder.Start.Add(r.lateStart), arrival)
+		s.Run.Seed += r.seed
+		return d.play(s, faults...)
 	}
 	write := d.calm.holder.written.Add(r.lateStart + r.lateWrite)
 	arrival := max(write.Add(-d.lead()), 0)
 	o := play(arrival)
 	early := cmp.Or(o.holder.written, write).Sub(o.rival.answered())
 	missed := o.holder.held > 0 && o.rival.answered() > 0 && (early <= 0 || early > 2*d.lead())
-	if o.damaged || o.rejected || !o.complete || !missed {
+	if settled := o.damaged || o.rejected || !o.complete; settled || !missed || r.prompt {
 		return o
 	}
 	again := play(arrival.Add(early - min(d.slack(), d.exposure())/2))

@@ -23,6 +23,8 @@ type outcome struct {
 
 	// These events count only until the rival acquires the lock.
 	promoted, expired trace.Time
+
+	announced trace.Time // when a sentinel first pointed another node at the promoted replica
 }
 
 // progress records how far a client came.
@@ -56,6 +58,8 @@ func readOutcome(events []trace.Event, holder, rival trace.ClientID) outcome {
 			o.overlap = o.overlap || e.Rule == trace.RuleMutualExclusion
 		case e.Kind == trace.Promote && o.rival.held == 0:
 			o.promoted = cmp.Or(o.promoted, e.T)
+		case e.Kind == trace.Send && e.Purpose == trace.ToConfigure && o.promoted > 0 && e.T > o.promoted:
+			o.announced = cmp.Or(o.announced, e.T)
 		case e.Kind == trace.Expire && o.rival.held == 0:
 			o.expired = cmp.Or(o.expired, e.T)
 		}

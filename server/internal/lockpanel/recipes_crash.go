@@ -53,6 +53,9 @@ func (s *search) crashServer() {
 		return
 	}
 	s.try(recipe{faults: []run.Action{s.on(trace.Hold, crash(node, s.briefDowntime()))}})
+	if 2*quorum <= len(grantors) {
+		return // a rival could get the other nodes without any crash
+	}
 	before := s.worst.severity()
 	s.restarts(node, recipe{
 		faults:    []run.Action{cut([]string{string(s.holder.ID)}, grantors[quorum:]), s.on(trace.Hold, heal)},
@@ -95,22 +98,38 @@ func (s *search) failovers(primary string) {
 			try(s.on(trace.Extend, crash(primary, downtime)))
 		}
 	}
-	if s.worst.damaged || !s.hasSentinels() {
-		return
+	if s.hasSentinels() {
+		before := s.worst.severity()
+		s.restartsDuringFailover(primary)
+		s.row.DuringFailover = s.worst.severity() > before
 	}
-	down := s.try(recipe{faults: []run.Action{crash(primary, 0)}, lateStart: s.failoverTime()})
-	before := s.worst.severity()
-	s.raceFailover(down.promoted, func(end trace.Time) []run.Action { return []run.Action{crash(primary, trace.Duration(end))} })
-	s.row.DuringFailover = s.worst.severity() > before
 }
 
-// raceFailover ends a fault when it is too late to stop the promotion, and lets the holder acquire the
-// lock on the old primary before the sentinels name the new one.
-func (s *search) raceFailover(promotion trace.Time, faultsUntil func(trace.Time) []run.Action) {
-	if promotion == 0 {
+// restartsDuringFailover brings the old primary back when it is too late to stop the promotion.
+func (s *search) restartsDuringFailover(primary string) {
+	race := func(t trace.Time, seed uint64) (promotion trace.Time) {
+		down := s.try(recipe{faults: []run.Action{at(t, crash(primary, 0))}, lateStart: s.failoverTime(), seed: seed})
+		s.raceFailover(&down, recipe{faults: []run.Action{at(t, crash(primary, down.promoted.Sub(t)))}, seed: seed})
+		return down.promoted
+	}
+	if s.replicasNeeded() == 0 {
+		race(0, 0)
+		return
+	}
+	// A replica must be back in time too. It reconnects each whole second after the crash, and the
+	// seed decides how long the sentinels take to point it elsewhere.
+	for seed := range uint64(3) {
+		race(race(0, seed).Add(s.slack())%trace.Time(trace.Second), seed)
+	}
+}
+
+// raceFailover lets the holder acquire the lock on the old primary just before the sentinels name the
+// new one. The recipe's faults are those of an earlier run with a failover, but end at its promotion.
+func (s *search) raceFailover(earlier *outcome, r recipe) {
+	if earlier.promoted == 0 {
 		s.incomplete = true
 		return
 	}
-	start := promotion.Add(-s.config.Network.Usual.Max)
-	s.try(recipe{faults: faultsUntil(start), lateStart: start.Sub(s.holder.Start)})
+	r.lateStart = max(earlier.announced.Add(-s.lead()), earlier.promoted).Sub(s.holder.Start)
+	s.try(r)
 }

@@ -13,11 +13,11 @@ const maxBisections = 12
 // A delay is a pause or a stall at a fixed point of the holder's work.
 type delay struct {
 	recipe    func(length trace.Duration) recipe
-	remaining trace.Duration // of the lock's TTL at that point
+	remaining trace.Duration // until the delay is expected to do damage
 }
 
 // delays returns the worst points for a delay: after the holder's last check, and for a pause, just
-// before its last renewal.
+// before its last renewal. If a provider forgets its keys, an early rival is worse than a late one.
 func (d *duel) delays(verb run.Verb) []delay {
 	calm, id := &d.calm.holder, string(d.holder.ID)
 	refreshed := append([]trace.Time{d.holder.Start}, calm.renewals...)
@@ -33,14 +33,33 @@ func (d *duel) delays(verb run.Verb) []delay {
 			return recipe{faults: []run.Action{fault}, lateWrite: max(0, at.Add(length).Sub(calm.writing))}
 		}, ttl - at.Sub(refreshed[last-1])})
 	}
+	if memory := d.keyMemory(); memory > 0 {
+		atWrite := delays[0]
+		delays = append(delays, delay{func(length trace.Duration) recipe {
+			r := atWrite.recipe(length)
+			r.lateWrite, r.prompt = atWrite.remaining+d.lead(), true
+			return r
+		}, atWrite.remaining + memory})
+	}
 	return delays
 }
 
-// longestDelay is twice the TTL, after any limited number of renewals.
+// keyMemory is how long after the rival's arrival a provider forgets its idempotency key, or 0 for never.
+func (d *duel) keyMemory() trace.Duration {
+	for _, r := range d.config.Resources {
+		if r.ID == d.holder.Job.Resource && r.KeyRetention > 0 {
+			return d.rival.Job.WriteAt + r.KeyRetention
+		}
+	}
+	return 0
+}
+
+// longestDelay outlasts the lock by another TTL, but by at most five minutes.
 func (d *duel) longestDelay() trace.Duration {
 	o := &d.holder.Lock
 	lifetime := cmp.Or(o.TTL, o.Database.IdleTimeout, 30*trace.Second)
-	return min(2*lifetime+o.Watchdog*trace.Duration(max(o.MaxExtensions, 0)), run.TimeLimit/2)
+	renewed := o.Watchdog * trace.Duration(max(o.MaxExtensions, 0))
+	return min(renewed+lifetime+min(lifetime, 5*trace.Minute)+d.keyMemory(), run.TimeLimit*3/4)
 }
 
 // delayHolder finds the shortest pause or stall that damages the data.

@@ -52,18 +52,18 @@ func (d *duel) replicasNeeded() int {
 // splitBrain leaves the holder on the old primary's side while the other side promotes a replica.
 func (s *search) splitBrain(side []string) {
 	split := s.isolate(side...)
-	promotion := s.try(recipe{faults: []run.Action{split}, lateStart: max(0, s.failoverTime()-s.exposure())}).promoted
+	lasting := s.try(recipe{faults: []run.Action{split}, lateStart: max(0, s.failoverTime()-s.exposure())})
+	promotion := lasting.promoted
 	if s.worst.damaged || promotion > 0 && s.replicasNeeded() == 0 {
 		return
 	}
 	// The new primary needs replicas too, and may get them only when the network heals.
-	until := func(end trace.Time) []run.Action { return []run.Action{split, at(end, heal)} }
-	starts := []trace.Time{promotion.Add(-s.lead())}
-	if maxLag := s.config.Replication.MinReplicasMaxLag; maxLag > 0 && trace.Time(maxLag) < promotion {
-		starts = append(starts, trace.Time(maxLag-s.lead()))
+	healed := []run.Action{split, at(promotion, heal)}
+	lastGrant := promotion
+	if maxLag := s.config.Replication.MinReplicasMaxLag; maxLag > 0 {
+		lastGrant = min(lastGrant, trace.Time(maxLag))
 	}
-	for _, start := range starts {
-		s.try(recipe{faults: until(promotion), lateStart: max(start, 0).Sub(s.holder.Start)})
-	}
-	s.raceFailover(promotion, until)
+	s.try(recipe{faults: healed, lateStart: max(lastGrant.Add(-s.lead()), 0).Sub(s.holder.Start)})
+	s.try(recipe{faults: []run.Action{split, s.on(trace.Hold, heal)}, lateStart: s.failoverTime()})
+	s.raceFailover(&lasting, recipe{faults: healed})
 }

@@ -22,6 +22,8 @@ const (
 
 var faults = [...]Fault{Pause, Slow, Crash, Split}
 
+func (f Fault) hitsServers() bool { return f == Crash || f == Split }
+
 // State is the conclusion of a row.
 type State string
 
@@ -73,9 +75,10 @@ type Row struct {
 	OutageLength trace.Duration // for UntilFailover
 
 	// What else the run needs.
-	BareMajority   int  // the holder has only this many nodes
-	KeptReplica    bool // a replica stays with the old primary
-	DuringFailover bool // the old primary restarts during the failover
+	BareMajority   int            // the holder has only this many nodes
+	KeptReplica    bool           // a replica stays with the old primary
+	DuringFailover bool           // the old primary restarts during the failover
+	LongerWork     trace.Duration // the work takes this long, instead of the time that was entered
 
 	Remedies []string // the switches with which every run of the row keeps the data intact
 }
@@ -118,7 +121,20 @@ func (d *duel) rows() (rows []Row) {
 // canAttack reports whether the holder gets as far as its write if nothing goes wrong.
 func (d *duel) canAttack() bool { return d.calm.complete && d.calm.holder.written > 0 }
 
+// row returns the worse of the results for either client as the holder.
 func (d *duel) row(fault Fault) Row {
+	row := d.oneWayRow(fault)
+	if final := row.State == Breaks && !row.isDelay(); final || d.reverse == nil || !d.reverse.canAttack() {
+		return row
+	}
+	other := d.reverse.oneWayRow(fault)
+	order := []State{Survived, Fenced, Unchecked, Breaks}
+	worse := slices.Index(order, other.State) > slices.Index(order, row.State)
+	sooner := other.State == Breaks && other.Length < row.Length-row.Length/50
+	return either(worse || sooner, other, row)
+}
+
+func (d *duel) oneWayRow(fault Fault) Row {
 	switch calm := &d.calm; {
 	case calm.damaged || d.canAttack():
 	case !calm.complete:
@@ -130,27 +146,37 @@ func (d *duel) row(fault Fault) Row {
 	}
 	row := d.search(fault)
 	unharmed := row.State == Survived || row.Reason == reasonNoRival
-	if longer := d.clearerWork(); unharmed && longer > 0 && (fault == Crash || fault == Split) {
-		s := d.clone()
-		s.setWork(longer)
-		if s.compile() == nil {
-			if clearer := newDuel(s, d.budget); clearer.canAttack() && clearer.search(fault).State == Survived {
-				return row
-			}
+	if longer := d.clearerWork(); unharmed && longer > 0 && fault.hitsServers() {
+		if clearer := d.rowWithWork(fault, wholeMillis(longer)); clearer.State != Survived {
+			return clearer
 		}
-		return Row{Fault: fault, State: Unchecked, Reason: reasonClose}
 	}
 	return row
 }
 
-// clearerWork returns a slightly longer work if a few messages' latency could decide the result, and
+func (d *duel) rowWithWork(fault Fault, work trace.Duration) Row {
+	s := d.clone()
+	if s.setWork(work); s.compile() == nil {
+		if longer := newOneWayDuel(s, d.budget); longer.canAttack() && longer.search(NoFault).State == Survived {
+			row := longer.search(fault)
+			row.LongerWork = work
+			return row
+		}
+	}
+	return Row{Fault: fault, State: Unchecked, Reason: reasonClose}
+}
+
+// clearerWork returns a longer work if the timing of a few messages could decide the result, and
 // otherwise 0. A lock has survived only if it also survives with that work.
 func (d *duel) clearerWork() trace.Duration {
 	margin, work := 2*d.lead()+d.holder.Lock.NodeTimeout, d.exposure()
-	if spare := d.holder.Lock.TTL - work; work < margin || max(spare, -spare) < d.lead() {
+	if d.hasSentinels() {
+		margin += min(d.config.Replication.DownAfter, trace.Second) // they learn of a promotion with their next ping
+	}
+	if spare := d.holder.Lock.TTL - work; max(spare, -spare) < d.lead() {
 		return work + margin
 	}
-	return 0
+	return either(work < margin, margin, 0)
 }
 
 func (d *duel) search(fault Fault) Row {
@@ -174,7 +200,7 @@ func (d *duel) search(fault Fault) Row {
 // measureOutage takes one server away for good, and sees when a client can first acquire the lock.
 func (d *duel) measureOutage(row *Row) {
 	grantors := d.grantors()
-	if row.Fault != Crash && row.Fault != Split || len(grantors) == 0 {
+	if !row.Fault.hitsServers() || len(grantors) == 0 {
 		return
 	}
 	o := d.play(d.patient(), either(row.Fault == Crash, crash(grantors[0], 0), d.isolate(grantors[0])))

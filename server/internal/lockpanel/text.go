@@ -26,7 +26,7 @@ func (s *Setup) Describe(say phrase.Catalog, row *Row) Text {
 	o := &s.first().Lock
 	args := []string{
 		"length", about(say, row.Length), "outage", about(say, row.OutageLength), "ttl", words.Rounded(say, o.TTL),
-		"held", strconv.Itoa(row.BareMajority), "nodes", strconv.Itoa(len(o.Nodes)),
+		"work", about(say, row.LongerWork), "held", strconv.Itoa(row.BareMajority), "nodes", strconv.Itoa(len(o.Nodes)),
 	}
 	t := Text{Title: say.Say(title), Result: words.Unbroken(say.Say(s.resultKey(row), args...))}
 	if key := s.noteKey(row); key != "" {
@@ -72,8 +72,12 @@ func (s *Setup) resultKey(row *Row) string {
 		return key
 	case row.isDelay() && !row.Inexact:
 		return key + "." + string(row.Fault)
+	case row.LongerWork > 0:
+		return key + ".longer-work"
 	case row.BareMajority > 0:
 		return key + ".bare-majority"
+	case row.DuringFailover:
+		return key + ".during-failover"
 	case row.Reason != "":
 		return key + "." + row.Reason
 	}
@@ -111,6 +115,7 @@ func (s *Setup) detailKeys(row *Row) (keys []string) {
 		}
 	}
 	o, lockFailed := &s.first().Lock, row.State == Breaks || row.State == Fenced
+	add(row.LongerWork > 0, "longer-work")
 	add(row.BareMajority > 0, "bare-majority")
 	add(row.KeptReplica, "kept-replica")
 	add(row.DuringFailover, "during-failover")
