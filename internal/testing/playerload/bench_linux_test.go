@@ -114,16 +114,17 @@ type load struct {
 	samples map[string][]float64
 }
 
+const cpuSeconds = "process_cpu_seconds_total"
+
 func runLoad(b *testing.B, binary string, early bool, start func(*load)) *load {
 	l := &load{server: startServer(b, binary), early: early, samples: make(map[string][]float64)}
 	defer l.stop()
-	const cpu = "process_cpu_seconds_total"
-	startUp := l.metric(cpu)
+	startUp := l.metric(cpuSeconds)
 	l.end = time.Now().Add(*duration)
 	start(l)
 	l.every(time.Second, func(int) { l.note("MiB", privateMiB(l.process.Process.Pid)) })
 	l.Wait()
-	l.note("cpu-ms", 1000*(l.metric(cpu)-startUp))
+	l.note("cpu-ms", 1000*(l.metric(cpuSeconds)-startUp))
 	l.note("runs", l.metric(`lockstep_runs_total\S+`))
 	return l
 }

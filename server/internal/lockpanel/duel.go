@@ -154,7 +154,10 @@ func (d *duel) heartbeats(end trace.Time) int {
 }
 
 // slack is the allowance for the varying latency of a client's messages.
-func (d *duel) slack() trace.Duration { return 3 * d.config.Network.Usual.Max }
+func (d *duel) slack() trace.Duration {
+	link := &d.config.Network.Usual
+	return 3 * (link.Max - link.Min + trace.Millisecond)
+}
 
 // lead is how long before the holder's write the rival must start, to read the old value.
 func (d *duel) lead() trace.Duration { return d.calm.holder.read.Sub(d.holder.Start) + d.slack() }

@@ -96,7 +96,7 @@ func (f *fixture) checkThreshold(typed string, row *Row) {
 	if fault.For -= less; fault.For <= 0 {
 		return
 	}
-	for _, start := range []trace.Duration{start, start - less} {
+	for _, start := range []trace.Duration{start, max(start-less, 0)} {
 		below := (&Setup{Run: *row.Run}).clone()
 		below.set(arrival.Name, start.String())
 		if below.Run.Actions = []run.Action{fault}; f.verdict(&below.Run) == trace.VerdictBroken {

@@ -17,7 +17,7 @@ type delay struct {
 }
 
 // delays returns the worst points for a delay: after the holder's last check, and for a pause, just
-// before its last renewal. If a provider forgets its keys, an early rival is worse than a late one.
+// before a renewal. If a provider forgets its keys, an early rival is worse than a late one.
 func (d *duel) delays(verb run.Verb) []delay {
 	calm, id := &d.calm.holder, string(d.holder.ID)
 	refreshed := append([]trace.Time{d.holder.Start}, calm.renewals...)
@@ -27,6 +27,9 @@ func (d *duel) delays(verb run.Verb) []delay {
 		return recipe{faults: []run.Action{{When: when, Verb: verb, Of: run.OfClient, Target: id, For: length}}, lateWrite: length}
 	}, ttl - calm.writing.Sub(refreshed[last])}}
 	if verb == run.Pause && last > 0 {
+		if d.lead() > ttl/200 {
+			last = 1 // a slow acquisition leaves the least of the TTL at the first renewal
+		}
 		at := refreshed[last].Add(-trace.Millisecond)
 		delays = append(delays, delay{func(length trace.Duration) recipe {
 			fault := run.Action{At: at, Verb: verb, Of: run.OfClient, Target: id, For: length}

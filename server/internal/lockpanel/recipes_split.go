@@ -31,17 +31,25 @@ func (s *search) splitNetwork() {
 	switch quorum := max(s.calm.holder.quorum, 1); {
 	case s.hasSentinels():
 		side := append(holder, grantors[0], s.servers(trace.RoleSentinel)[0])
-		s.splitBrain(side)
-		replicas, before := s.servers(trace.RoleReplica), s.worst.severity()
-		if needed := s.replicasNeeded(); needed > 0 && needed < len(replicas) {
-			s.splitBrain(slices.Concat(side, replicas[:needed]))
-			s.row.KeptReplica = s.worst.severity() > before
+		replicas := s.servers(trace.RoleReplica)
+		for _, kept := range s.keptReplicas() {
+			if before := s.worst.severity(); kept < len(replicas) {
+				if s.splitBrain(slices.Concat(side, replicas[:kept])); s.worst.severity() > before {
+					s.row.KeptReplica = kept > 0
+				}
+			}
 		}
 	case len(s.servers(trace.RoleReplica)) > 0:
 		s.try(recipe{faults: []run.Action{s.on(trace.Hold, s.isolate(append(holder, grantors[0])...))}})
 	case 2*quorum <= len(grantors):
 		s.try(recipe{faults: []run.Action{s.isolate(append(holder, grantors[:quorum]...)...)}})
 	}
+}
+
+// keptReplicas returns how many replicas to leave with the old primary, the simplest failure first.
+func (d *duel) keptReplicas() []int {
+	needed := d.replicasNeeded()
+	return slices.Compact(either(d.holder.Lock.Wait.Replicas > 0, []int{needed, 0}, []int{0, needed}))
 }
 
 // replicasNeeded is the number of replicas without which a primary grants no lock.

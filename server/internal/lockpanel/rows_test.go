@@ -47,6 +47,7 @@ func TestRowsOfCommonSetups(t *testing.T) {
 		long + "fsync=on wait=on": "15 s, 60 s, during-failover, two-primaries",
 
 		"setup=single ttl=30 work=105 watchdog=on fsync=on":      "20 s, survived, expired, expired",
+		"ttl=4.5 work=7 watchdog=on wait=on lag=400":             "2.6 s, survived, empty-restart, expired",
 		"fsync=on wait=on min_replicas=1 lag=1 down_after=1.601": "1 s, 5 s, during-failover, two-primaries",
 
 		"scenario=redlock":          "9.7 s, 10 s, bare-majority, survived",
