@@ -21,7 +21,7 @@ const maxClueShare = 0.1
 // excerpt quotes d. It prefers a passage with the query's clues, then the section's opening, and
 // then the passage that has most of the query. The earliest of equally good ones wins.
 func (x *Index) excerpt(d *document, query []keyword, r Request) string {
-	if r.awaits(d.follows) {
+	if r.awaits(d.follows) || r.isPredicting() && pageOf(d.url) == "lesson/"+r.Lesson {
 		return ""
 	}
 	passages := slices.DeleteFunc(slices.Clone(d.passages()), func(p passage) bool { return r.awaits(p.first.prediction) })
@@ -81,6 +81,12 @@ func (x *Index) clues(d *document, query []keyword, asked string) []keyword {
 // awaits reports whether a prediction is in the learner's current lesson, and has not been made.
 func (r Request) awaits(prediction string) bool {
 	return strings.HasPrefix(prediction, r.Lesson+"/") && !slices.Contains(r.Answered, prediction)
+}
+
+// isPredicting reports whether an unanswered prediction is on screen. The rest of its lesson builds on
+// the answer, so any later section or the summary may state it.
+func (r Request) isPredicting() bool {
+	return r.Task != nil && r.Task.Kind == Prediction && r.Task.Open && len(r.Task.Feedback) == 0
 }
 
 // share returns the fraction of the query that occurs in the sorted terms. Weights are squared,

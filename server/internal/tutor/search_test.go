@@ -74,6 +74,19 @@ func TestSearchOfOwnLessons(t *testing.T) {
 	}
 }
 
+func TestAnOpenPredictionsLessonIsNotQuoted(t *testing.T) {
+	for _, open := range []bool{true, false} {
+		r := Request{Question: "does a failover lose the lock", Lesson: "one-node-is-not-enough", Task: &Task{Kind: Prediction, Open: open}}
+		hits := builtInIndex().Search("en", r).Hits
+		quoted := slices.ContainsFunc(hits, func(h Hit) bool {
+			return pageOf(h.URL) == "lesson/"+r.Lesson && !strings.HasPrefix(h.Excerpt, "Not quoted")
+		})
+		if quoted == open {
+			t.Errorf("with open = %t: got %v", open, hits)
+		}
+	}
+}
+
 func TestSolutionsAreNeverQuoted(t *testing.T) {
 	l, _ := builtIn().Course.Lesson("en", "how-long")
 	challenge := FindSection(l, "weather-the-storm")
