@@ -19,6 +19,9 @@ type chartStep struct {
 	at strictyaml.Value
 }
 
+// openOnChart is the value of a scene's key "open" for an experiment that the reader has already watched.
+const openOnChart = "chart"
+
 func (c *compiler) readChartStep(s *Scene, v strictyaml.Value) error {
 	s.chart = &chartStep{at: v}
 	return c.inline(&s.chart.Say)(v)
@@ -27,6 +30,9 @@ func (c *compiler) readChartStep(s *Scene, v strictyaml.Value) error {
 // addChartStep appends the chart's stop, once all of the scene's keys have been read.
 func (s *Scene) addChartStep() error {
 	if s.chart == nil {
+		if s.openOn == openOnChart {
+			return s.at.errorf("the scene opens on its chart, but has none; add chart with a caption, or remove open")
+		}
 		return nil
 	}
 	if len(s.Stops) == 0 {
@@ -47,6 +53,16 @@ func (s *Scene) pictureStops() []Stop {
 		return s.Stops[:len(s.Stops)-1]
 	}
 	return s.Stops
+}
+
+// asOpened returns the scene from the stop that a lesson's page shows first.
+func (s *Scene) asOpened() *Scene {
+	if s.openOn != openOnChart {
+		return s
+	}
+	opened := *s
+	opened.Start, opened.Stops = s.chart.At, []Stop{s.chart.Stop}
+	return &opened
 }
 
 // chartTime returns the time of the chart's stop, or 0 if the scene has none.

@@ -12,10 +12,12 @@ func TestInvalidCharts(t *testing.T) {
 	const stops = "stops: [{at: 0s, say: a}, {at: 1s, say: b}]\n"
 	late := fence("predict", "id: p", "at: 1s", "ask: a", "answers: [{text: x, when: otherwise}, {text: y, when: holds(B), reply: r}]")
 	for text, want := range map[string]string{
-		sceneBlock("detail: keys\nchart: c"):                             "add stops",
-		sceneBlock(stops + "chart: c"):                                   "add detail: keys",
-		sceneBlock("detail: keys\nstops: [{at: 40s, say: a}]\nchart: c"): "move that stop before 40s",
-		sceneBlock(stops+"detail: keys\nchart: c") + late:                "would give the answer away",
+		sceneBlock("detail: keys\nchart: c"):                                                           "add stops",
+		sceneBlock(stops + "chart: c"):                                                                 "add detail: keys",
+		sceneBlock("detail: keys\nstops: [{at: 40s, say: a}]\nchart: c"):                               "move that stop before 40s",
+		sceneBlock(stops+"detail: keys\nchart: c") + late:                                              "would give the answer away",
+		sceneBlock(stops + "detail: keys\nopen: chart"):                                                "add chart with a caption",
+		sceneBlock(stops+"detail: keys\nchart: c\nopen: chart") + strings.Replace(late, "1s", "0s", 1): "remove its key open",
 	} {
 		_, err := lesson.Load(mapFS(map[string]string{"x.en.md": frontMatter + text}), fakeOptions)
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -41,7 +41,7 @@ func (c *compiler) duration(n ast.Node) (d time.Duration) {
 	case *blockNode:
 		return blockDuration(n.part)
 	case *figure:
-		for _, stop := range n.scene.Stops {
+		for _, stop := range n.scene.asOpened().Stops {
 			d += perStop + htmlReadingTime(stop.Say)
 		}
 		return d

@@ -57,9 +57,10 @@ func (c *compiler) renderFigure(w util.BufWriter, _ []byte, n ast.Node, entering
 		return ast.WalkStop, err
 	}
 	return ast.WalkContinue, figureHTML.Execute(w, figureView{
-		Scene: f.scene, Sources: f.sources, Frame: draw(f.scene.ComparedWith(f.compared), f.events, c.phrases), phrases: c.phrases,
+		Scene: f.scene, Sources: f.sources, Frame: draw(f.scene.asOpened().ComparedWith(f.compared), f.events, c.phrases), phrases: c.phrases,
 		Column: f.beside, Guide: f.scene.Guided(), ControlHTML: control, ChartStill: f.drawChart(c.phrases),
 		Autoplay: f.scene.Guided() && c.lesson.Slug == overview.Slug,
+		OnChart:  f.scene.openOn == openOnChart,
 		Untimed:  !timeMatters(f.scene, f.events),
 		Editable: !c.options.NoPrograms && len(f.events) > 0 && f.events[0].HasTraffic(),
 	})
@@ -76,6 +77,7 @@ type figureView struct {
 
 	ControlHTML template.HTML
 	ChartStill  template.HTML // the chart on which the scene ends, if any
+	OnChart     bool          // it opens on that chart
 	Editable    bool          // show a link to the editor
 	Untimed     bool          // a phone leaves out the clock
 	Autoplay    bool          // it plays by itself, and has "Pause" in place of the clock and the details
@@ -100,6 +102,9 @@ func (v figureView) StopTimes() string {
 	}
 	return strings.Join(list, " ")
 }
+
+// OpensAt reports whether the figure opens on its chart, and stop is that chart.
+func (v figureView) OpensAt(stop Stop) bool { return v.OnChart && stop.At == v.chartTime() }
 
 // clientsAt returns the clients that are executing a line, separated by spaces.
 func (v figureView) clientsAt(file string, line int) string {

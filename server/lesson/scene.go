@@ -39,6 +39,7 @@ type Scene struct {
 	stopsAt []strictyaml.Value // the YAML value of each element of Stops, for error positions
 
 	chart     *chartStep // nil unless the last of Stops shows the time chart
+	openOn    string     // openOnChart if a lesson's page shows that chart first
 	frame     timechart.Frame
 	rolesAt   strictyaml.Value
 	controlAt strictyaml.Value
@@ -192,6 +193,7 @@ func (c *compiler) readScene(at location, text []byte) (*Scene, error) {
 			return v.Each("["+exampleStop+"]", func(v strictyaml.Value) error { return c.readStop(s, v) })
 		},
 		"chart": func(v strictyaml.Value) error { return c.readChartStep(s, v) },
+		"open":  strictyaml.Into(&s.openOn, oneOf("start", openOnChart)),
 		"steps": func(v strictyaml.Value) error { return v.Each("[ask, count, [work, let-go]]", s.readStep) },
 	}, "scenario", "title")
 	if err == nil && s.Until != 0 && s.Until < s.Start {
@@ -243,6 +245,9 @@ func (s *Scene) structure() string {
 	}
 	if s.Detail != "" {
 		parts = append(parts, "detail", s.Detail)
+	}
+	if s.openOn == openOnChart {
+		parts = append(parts, "open", s.openOn)
 	}
 	if s.view != "" {
 		parts = append(parts, "view", s.view)

@@ -35,6 +35,9 @@ func drawFrame(s *Scene, events []trace.Event, c phrase.Catalog, o scene.Options
 		p.SeekTo(s.Opening(), -1)
 	}
 	o.Words, o.Lang, o.Timeline = c, s.Lang, s.Timeline(p, o.Detail, c)
+	if o.Timeline != nil && s.chart != nil && s.Opening() == s.chart.At {
+		o.Timeline.Whole = true
+	}
 	o.Playback.Moment = p.Moment()
 	return Frame{
 		SVG: template.HTML(scene.Draw(p.State(), p.Time(), o).SVG()), Now: captionOf(s, p, c), At: p.Time(), Happened: p.Happened(),

@@ -44,14 +44,18 @@ func (s *Scene) Telling() pacing.Telling {
 	return pacing.TellingOf(s.stepwise(), len(s.Stops) > 0, slices.Contains(s.Steps, trace.PhaseReadClockAgain))
 }
 
-// beginGuide goes to the first waypoint.
+// beginGuide goes to the first waypoint, or to the last if the scene opens on its chart.
 func (s *Scene) beginGuide() {
 	var asked []trace.Time
 	for _, q := range s.predictions {
 		asked = append(asked, q.At)
 	}
 	s.guide.waypoints = pacing.Waypoints(s.figure.Scene().Start, s.stops, asked)
-	s.figure.Player().SeekTo(s.guide.waypoints[0], -1)
+	opening := 0
+	if view, ok := s.guide.view.(interface{ OpensOnChart() bool }); ok && view.OpensOnChart() {
+		opening = len(s.guide.waypoints) - 1
+	}
+	s.figure.Player().SeekTo(s.guide.waypoints[opening], -1)
 }
 
 // captionTime returns the time that the caption describes. During a step, the caption waits for its event.

@@ -48,6 +48,8 @@ func (g *guide) HasDetailsButton() bool { return g.toggle != noElement }
 
 func (g *guide) DrawsSteps() bool { return g.steps }
 
+func (g *guide) OpensOnChart() bool { return data(g.figure.root, "open") == "chart" }
+
 // rest returns how long automatic playback stays at the current stop.
 func (g *guide) rest() wall.Span {
 	p := g.figure.controller.Player()

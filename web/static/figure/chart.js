@@ -7,7 +7,8 @@ import { hasState, stateOf, watchState } from "../../lib/figure.js";
  * @param {HTMLElement} figure
  */
 const followSteps = (figure) => {
-  let [reached, shown, varied] = [false, false, false];
+  const opensOnChart = stateOf(figure).open === "chart";
+  let [reached, shown, varied] = [opensOnChart, opensOnChart, false];
   const update = () => {
     const data = stateOf(figure);
     const wentBack = varied && !data.variant;

@@ -113,7 +113,7 @@ const step = (figure, waypoints, active) => {
   const [savedEdition, savedAt, savedStep] = (readLocal(blockKey(`${lesson}/${figure.id}`, "figure")) ?? "").split(" ");
   if (linked) move(indexOf(Number(linked.dataset.at)), linked.id);
   else if (savedEdition === edition) show(savedAt === "step" ? Number(savedStep) : indexOf(Number(savedAt)));
-  else show(0);
+  else show(stateOf(figure).open === "chart" ? waypoints.length - 1 : 0);
   for (const button of [next, back]) button.removeAttribute("disabled");
   if (lockstepViewer.started()) return; // the viewer has enabled the questions
   for (const block of predictions) {
