@@ -27,6 +27,21 @@ func TestSlidesOfTheCourse(t *testing.T) {
 	}
 }
 
+// The paragraph after a prediction states its answer, so no screen shows it until the figure is over.
+func TestAPredictionsResultIsLeftToThePresenter(t *testing.T) {
+	const result = "The resource rejects any write with a lower token"
+	l, _ := builtInCourse(t).Lesson("en", "fencing")
+	if premise := l.Slides.Premises["after-33"]; strings.Contains(string(premise), result) {
+		t.Errorf("the question is introduced by its answer: %s", premise)
+	}
+	for _, s := range l.Slides.Deck {
+		projected, inNotes := strings.Contains(string(s.Lead+s.Whole), result), strings.Contains(string(s.Notes), result)
+		if projected || inNotes != (s.ID == "numbered") {
+			t.Errorf("slide %s: the answer is projected: %t; in the notes: %t", s.ID, projected, inNotes)
+		}
+	}
+}
+
 func TestSlideSummary(t *testing.T) {
 	for text, want := range map[string]string{
 		"Intro.\n\n## Key Takeaways\n\nUse [a TTL](#more).[^1]\n\n## More\n\nLater.\n\n[^1]: A note.\n": "<p>Use a TTL.</p>",

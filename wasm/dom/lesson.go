@@ -173,23 +173,26 @@ func (r *lessonDecoder) scene(f *figure) (*course.Scene, *sceneView) {
 	for i := range s.Steps {
 		s.Steps[i] = r.text()
 	}
-	v := &sceneView{changes: r.changes, figure: f.parts[0], stops: r.elements(len(s.Stops)), steps: r.elements(len(s.Steps)), count: len(s.Steps), shown: -1}
+	v := &sceneView{changes: r.changes, figure: f.parts[0], stops: r.elements(len(s.Stops)), steps: r.elements(len(s.Steps)), count: len(s.Steps), captions: len(s.Stops), shown: -1}
 	return s, v
 }
 
 // sceneView implements course.SceneView.
 type sceneView struct {
-	changes *batch
-	figure  element
-	stops   element // the handle of the first caption
-	shown   int     // index of the visible caption, or -1
-	steps   element // the handle of the step list's first item
-	count   int     // the number of steps
+	changes  *batch
+	figure   element
+	stops    element // the handle of the first caption
+	captions int     // the number of captions
+	shown    int     // index of the visible caption, or -1
+	steps    element // the handle of the step list's first item
+	count    int     // the number of steps
 }
 
 func (v *sceneView) Stop(i int) {
 	if v.shown >= 0 {
 		v.changes.class(v.stops+element(v.shown), "shown", false)
+	} else if i >= 0 { // the page came with its last caption shown, if it opens on its chart
+		v.changes.class(v.stops+element(v.captions-1), "shown", false)
 	}
 	if v.shown = i; i >= 0 {
 		v.changes.class(v.stops+element(i), "shown", true)

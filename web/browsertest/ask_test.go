@@ -38,6 +38,8 @@ func TestAskExplainsALessonScene(t *testing.T) {
 	b := open(t, serve(t).address+"en/lesson/how-long", s)
 	scene := figure{b, "too-short"}
 	scene.waitMode("paused")
+	scene.click("continue") // it opens on its chart, so this is Replay
+	b.waitForText("#too-short .guide-step", "1/6")
 	scene.click("continue")
 	b.waitForText("#too-short .guide-step", "2/6")
 	b.clickOn("#too-short .ask-scene")

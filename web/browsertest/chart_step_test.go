@@ -39,6 +39,19 @@ func TestAFigureEndsOnItsChart(t *testing.T) {
 	g.wait(chartIn("#fixed-lease .chart-still"))
 }
 
+func TestARepeatedExperimentOpensOnItsChart(t *testing.T) {
+	t.Parallel()
+	g := figure{open(t, serve(t).address+"en/lesson/how-long", laptop), "too-short"}
+	chart := chartIn("#too-short .stage")
+	g.waitLessonReady()
+	g.waitMode("paused")
+	g.waitForText("#too-short .guide-step", "6/6")
+	g.wait(chart)
+	g.enterOn("#too-short .guide [data-do=continue]")
+	g.waitForText("#too-short .guide-step", "1/6")
+	g.wait("!" + chart)
+}
+
 func TestWithoutWebAssemblyALessonShowsChartsAndExplainsItsQuizzes(t *testing.T) {
 	t.Parallel()
 	b := blankTab(t, phone)

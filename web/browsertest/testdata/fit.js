@@ -39,6 +39,10 @@
       problems.add(`#${figure.id}: no stops`);
       return;
     }
+    if (figure.dataset.open && "lastStop" in figure.dataset) { // Replay leaves the chart on which it opens
+      figure.querySelector("[data-do=continue]").click();
+      while (!counter.textContent.startsWith("1/")) await frame();
+    }
     const unseen = new Set(figure.querySelectorAll(".stops [data-at]"));
     do {
       if (!figure.dataset.asking) measure(figure);
@@ -68,7 +72,7 @@
     for (const page of translations) {
       const translated = page.getElementById(figure.id);
       translated.querySelector(".guide-step").textContent = counter.textContent;
-      translated.querySelector(".scene-motion")?.replaceWith(figure.querySelector(".stage > svg").cloneNode(true));
+      translated.querySelector(".scene-motion, [data-open] .stage > svg")?.replaceWith(figure.querySelector(".stage > svg").cloneNode(true));
       figure.replaceWith(translated);
       measure(translated);
       translated.replaceWith(figure);
