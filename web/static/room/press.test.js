@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { demo, FakeRoom, figure, quiz, rounds, slide } from "./testdata/fake-room.js";
+import { demo, FakeRoom, figure, free, quiz, rounds, slide } from "./testdata/fake-room.js";
 
 const game = [...slide("title"), ...rounds("break-1", "repair-1")];
 const lesson = [
@@ -11,6 +11,7 @@ const lesson = [
   ...figure("timeout", 10, 20, "switch", "cure"),
   ...slide("summary"),
 ];
+const withoutPolls = (steps) => steps.map((step) => ({ ...step, unasked: Boolean(step.poll) }));
 const withDemo = (more) => [...slide("title"), ...demo("failover", more), ...slide("summary")];
 
 /**
@@ -102,6 +103,57 @@ test("a lesson with a prediction, a quiz and a switch", () => follow(new FakeRoo
   previous => 11/14 timeout at 20
 `));
 
+test("a prediction that is not ticked is passed over", () => follow(new FakeRoom(withoutPolls(lesson)), `
+  crash at 10 => 1/8 crash at 10
+  crash at 20 => 2/8 crash at 20
+`));
+
+test("counts that cover the picture are hidden before the outcome plays", () => {
+  const hall = new FakeRoom(lesson);
+  for (let i = 0; i < 3; i++) hall.press("next");
+  hall.send({ do: "poll-show", on: true });
+  follow(hall, `
+    desk.poll.hide => 3/14 crash at 10 + p closed
+    crash at 20 => 4/14 crash at 20 + p closed
+  `);
+});
+
+for (const [detour, count] of [["what if", "1/14"], ["a learner's run", "-/14"]]) {
+  test(`${detour} plays beat by beat, and both of its ends lead back to the lesson`, () => {
+    const hall = new FakeRoom(lesson);
+    hall.press("next");
+    hall.detour(detour);
+    follow(hall, `
+      next.step => ${count} ${detour}, beat 1
+      previous => ${count} ${detour}, beat 0
+      previous => 1/14 crash at 10
+    `);
+    hall.detour(detour);
+    follow(hall, `
+      next.step => ${count} ${detour}, beat 1
+      next.step => ${count} ${detour}, beat 2
+      resume => 1/14 crash at 10
+    `);
+  });
+}
+
+test("a free scene plays to its end before the talk goes on", () => follow(new FakeRoom([...free("scene"), ...slide("summary")]), `
+  next.step => 0/1 scene, beat 1
+  previous => 0/1 scene, beat 0
+  next.step => 0/1 scene, beat 1
+  next.step => 0/1 scene, beat 2
+  summary => 1/1 summary
+`));
+
+test("an empty hall is not asked to predict a demo", () => {
+  const hall = new FakeRoom(withDemo());
+  hall.room.audience = 0;
+  follow(hall, `
+    failover => 1/2 live failover, step 0
+    Acquire => 1/2 live failover, step 1
+  `);
+});
+
 test("a talk with a demo", () => follow(new FakeRoom(withDemo()), `
   failover => 1/2 live failover, step 0
   poll.predict => 1/2 live failover, step 0 + outcome open
@@ -166,11 +218,13 @@ function forRandomTalks(check) {
     const rows = [
       rounds("break-1", "repair-1", "break-2"), figure("crash", 10, "ask:p", "close:p", 20, "reveal:p", 30), quiz("q1"), quiz("q2"),
       demo("failover", { unavailable: random(3) === 0 }), slide("list"), figure("timeout", 10, 20, "switch", "cure"), demo("redlock"),
+      free("scene"), withoutPolls(figure("pause", 10, "ask:u", "close:u", 20, "reveal:u")),
     ].map((steps) => ({ steps, order: random(100), skipped: random(4) === 0 })).sort((a, b) => a.order - b.order);
     const hall = new FakeRoom([...slide("title"), ...rows.flatMap(({ steps, skipped }) => steps.map((step) => ({ ...step, skipped })))]);
     hall.room.demoLock = random(4) === 0 ? "demo-key" : "";
+    if (random(4) === 0) hall.room.audience = 0;
     const act = () => {
-      hall.vote(...Array.from({ length: random(4) }, () => random(3)));
+      hall.vote(...Array.from({ length: random(hall.room.audience + 1) }, () => random(3)));
       if (random(2) === 0) hall.settle();
     };
     try {
@@ -182,7 +236,10 @@ function forRandomTalks(check) {
 }
 
 test("Next reaches the end from anywhere, and the count never goes back", () => forRandomTalks((hall, act, random) => {
-  for (let n = random(40); n > 0; n--, act()) hall.press(random(3) === 0 ? "previous" : "next");
+  for (let n = random(40); n > 0; n--, act()) {
+    hall.press(random(3) === 0 ? "previous" : "next");
+    if (random(4) === 0) hall.detour(random(2) === 0 ? "what if" : "a learner's run");
+  }
   hall.finished = false;
   let count = 0;
   const checkCount = () => {
@@ -214,6 +271,7 @@ test("Previous undoes Next, except for a played move, a demo and a poll whose an
     hall.settle();
     const after = hall.screen;
     hall.press("previous");
+    if (hall.here?.kind === "free" && screen.includes("beat 2")) hall.moveTo(2); // it reopens at its start
     assert.deepEqual([hall.screen, hall.count], [screen, count], `after ${label}`);
     assert.equal(hall.press("next"), label);
     assert.equal(hall.screen, after);

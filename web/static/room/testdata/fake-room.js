@@ -5,6 +5,7 @@ import { locate, progress, timeOf } from "../position.js";
 import { press } from "../press.js";
 
 export const slide = (row) => [{ kind: "slide", row, label: row }];
+export const free = (row) => [{ kind: "free", row, label: row }];
 export const quiz = (poll) => ["ask", "close", "reveal"].map((kind) => ({ kind, row: poll, poll, label: `Poll ${poll}` }));
 export const demo = (name, more) => [{ kind: "demo", row: `demo:${name}`, demo: name, label: name, ...more }];
 
@@ -40,6 +41,8 @@ export class FakeRoom {
   /** The last one is current, unless it has ended. */
   polls = [];
   finished = false;
+  /** From 0 to 2 in a run without stops: a free scene, a "what if" or a learner's run. */
+  beat;
 
   constructor(steps) {
     this.steps = steps;
@@ -76,6 +79,7 @@ export class FakeRoom {
     let picture = row;
     if (live) picture = `live ${live.demo}, step ${live.steps}`;
     else if (shop) picture = "shop";
+    else if (this.beat !== undefined) picture = `${this.stage.whatIf ? "what if" : row ?? "a learner's run"}, beat ${this.beat}`;
     else if (game && row === "rounds") picture = `${game.challenge} ${game.phase}`;
     else if (this.here.kind !== "slide") picture = `${row} ${shown ?? `at ${time}`}`;
     const standing = poll && (poll.right !== undefined ? "revealed" : poll.shown ? "counted" : poll.phase === "open" ? "open" : "closed");
@@ -84,6 +88,21 @@ export class FakeRoom {
 
   vote(...votes) {
     if (this.poll?.phase === "open") this.poll.votes = votes;
+  }
+
+  /** Leaves a figure's stop for a "what if" or "a learner's run". It does nothing anywhere else. */
+  detour(kind) {
+    if (this.here?.kind !== "stop" || this.beat !== undefined) return;
+    this.interrupted = this.here;
+    if (kind !== "what if") this.room.row = undefined;
+    Object.assign(this.stage, { whatIf: kind === "what if", captionTime: -1, playing: false });
+    this.moveTo(0);
+  }
+
+  moveTo(beat) {
+    assert.ok([undefined, 0, 1, 2].includes(beat), `the run has no beat ${beat}`);
+    this.beat = beat;
+    Object.assign(this.stage, { atStart: beat === 0, ended: beat === 2 });
   }
 
   /** Lets an animation end. The shop goes on playing. */
@@ -104,6 +123,8 @@ export class FakeRoom {
   }
 
   execute(command) {
+    if (command.do === "resume" || command.leave === "run") return this.show(this.interrupted, false);
+    if (command.tell === "next" || command.tell === "back") return this.moveTo(this.beat + (command.tell === "next" ? 1 : -1));
     if (command.do) return this.send(command);
     if ("goTo" in command) return this.show(this.steps[command.goTo], command.animate);
     if (command.play) return this.play(command.play);
@@ -124,6 +145,8 @@ export class FakeRoom {
     const moves = room.row === step.row;
     Object.assign(room, { row: step.row, time: timeOf(step) });
     Object.assign(stage, { live: undefined, playing: animate && moves && step.kind === "stop", shown: undefined, variant: false, captionTime: room.time });
+    stage.whatIf = false;
+    this.moveTo(step.kind === "free" ? 0 : undefined);
     if (step.kind === "switch") Object.assign(stage, { shown: step.run, variant: true, captionTime: -1 });
     if (step.row !== "rounds") stage.rounds = undefined;
     if (step.row !== "rounds" || step.challenge !== stage.rounds?.challenge) room.misses = [];
@@ -145,6 +168,7 @@ export class FakeRoom {
     const { poll } = this;
     assert.equal(poll === null, name === "poll-ask", `the room refuses ${name}`);
     if (name === "poll-ask") {
+      assert.ok(!this.steps.some((s) => s.poll === question && s.unasked), `${question} is not ticked`);
       const i = this.polls.findIndex((p) => p.withdrawn && p.question === question);
       const votes = i < 0 ? [] : this.polls.splice(i, 1)[0].votes;
       const predict = question === "outcome" || this.steps.some((s) => s.kind === "ask" && s.poll === question && s.row !== question);
