@@ -21,6 +21,9 @@ func Select(all phrase.Catalog) phrase.Catalog {
 // serverOnly reports whether a phrase belongs to another page, or to a verdict whose text the
 // server renders.
 func serverOnly(key string) bool {
+	if key == "challenge.won.break" || key == "challenge.lost" || strings.HasPrefix(key, "room.score.class.") {
+		return false // in a room, the viewer credits these results to the class
+	}
 	topic, rest, _ := strings.Cut(key, ".")
 	switch topic {
 	case "site", "panel", "ask", "explore", "model", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room",

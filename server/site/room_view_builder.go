@@ -31,9 +31,7 @@ func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host 
 	}
 	x := page.Room
 	phrases := maps.Clone(page.phrases)
-	maps.DeleteFunc(phrases, func(key, _ string) bool {
-		return !strings.HasPrefix(key, "room.") && key != "challenge.won.break" && key != "challenge.lost" // room/score.js rewords those two
-	})
+	maps.DeleteFunc(phrases, func(key, _ string) bool { return !strings.HasPrefix(key, "room.") })
 	x.Phrases, x.Address, x.ShortURL, x.Loopback = phrases.Lines(), host+"r/"+x.Code, displayURL(host)+"/r", isLoopbackURL(host)
 	for i := range v.scenes {
 		if v.scenes[i].Of != backdropID {

@@ -239,5 +239,8 @@ func (b *stageView) OfferTaps(rules *tap.Rules, on bool) {
 	o.Hands, o.Playback.Rules, o.Playback.Taps = len(rules.Allow) > 0, rules, on
 }
 
+// MovedByClass reports whether the stage follows a room's rounds.
+func (b *stageView) MovedByClass() bool { return data(b.figure.root, "mover") == "class" }
+
 // EndTimelineAt shortens the simple picture's scrubber to a position. 0 restores its full length.
 func (b *stageView) EndTimelineAt(position wall.Span) { b.figure.sliderEnd = position.Milliseconds() }

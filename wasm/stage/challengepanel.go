@@ -2,10 +2,12 @@ package stage
 
 import (
 	"strconv"
+	"strings"
 
 	"lockstep/internal/playground/tap"
 	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
+	"lockstep/web/phrase"
 	"lockstep/web/wall"
 )
 
@@ -29,6 +31,7 @@ type challengeView interface {
 // challengePanel tells the page how far a challenge has got.
 type challengePanel struct {
 	view     View
+	phrases  phrase.Catalog
 	figure   *viewer.Figure
 	playback *playback
 	history  *history
@@ -80,7 +83,7 @@ func (c *challengePanel) draw() {
 	}
 	c.shown = now
 	if now.graded {
-		c.view.SetText(labpart.Headline, l.answer.Headline)
+		c.view.SetText(labpart.Headline, c.headline(l))
 		c.view.SetText(AttemptSaid, l.answer.Reason)
 	}
 	c.view.SetAttr(Whole, "data-challenge", l.puzzle.Name)
@@ -88,6 +91,20 @@ func (c *challengePanel) draw() {
 	c.view.SetAttr(Whole, "data-moves", strconv.Itoa(l.run.Interventions()))
 	c.view.SetAttr(Whole, "data-phase", now.phase)
 	c.adaptFigure()
+}
+
+// headline returns that of a run's answer. The server addresses one learner, so the first sentence
+// changes if the move was the class's.
+func (c *challengePanel) headline(l *loadedRun) string {
+	result := "lost"
+	if l.attempt.Met {
+		result = "won.break"
+	}
+	rest, personal := strings.CutPrefix(l.answer.Headline, c.phrases.Say("challenge."+result))
+	if v, ok := c.view.(interface{ MovedByClass() bool }); ok && personal && v.MovedByClass() {
+		return c.phrases.Say("room.score.class."+result) + rest
+	}
+	return l.answer.Headline
 }
 
 // adaptFigure marks the targets for as long as the learner has a tap left. After that, the timeline

@@ -165,7 +165,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 			playback: &s.playback, history: &s.history, rules: &s.rules, result: &s.result, editor: &s.editor,
 			console: &s.console,
 		},
-		panel: challengePanel{view: view, figure: f, playback: &s.playback, history: &s.history, result: &s.result},
+		panel: challengePanel{view: view, phrases: phrases, figure: f, playback: &s.playback, history: &s.history, result: &s.result},
 		experiments: experiments{
 			view: view, phrases: phrases,
 			playback: &s.playback, history: &s.history, names: &s.names, editor: &s.editor, replay: &s.replay,

@@ -79,6 +79,7 @@ interface ScriptState {
   telling?: string; // in a room, the kind of caption: events, author, steps or beats
   whatIf?: ""; // a room has left the lesson's run
   inShop?: "";
+  mover?: "learner" | "class"; // in a room, whose move an answer is about
   taps?: string; // the targets that a live picture offers
   liveMode?: string;
 }

@@ -1,7 +1,7 @@
 // The results of the class's votes in the rounds: a phone's verdict after each win, and the scores at the end.
 // See server/site/room_score.go.
 import { all, create, find } from "../../lib/dom.js";
-import { stateOf } from "../../lib/figure.js";
+import { hasState, stateOf } from "../../lib/figure.js";
 import { isBallot, showsRoomRun } from "./ballot-state.js";
 import { render, role, say, show, stage } from "./dom.js";
 import { roomURL } from "./socket.js";
@@ -77,22 +77,11 @@ function draw() {
   render(total, known ?? null, () => (known ? totalOf(known) : []));
 }
 
-/** The viewer addresses a single player. While a page follows the room, the move was the class's. */
-function creditTheClass() {
-  if (state.exploring) return;
-  for (const { firstChild: text } of all(".attempt-answer > b, .tap-reply > b")) {
-    for (const outcome of ["won.break", "lost"]) {
-      const personal = say(`challenge.${outcome}`);
-      if (text instanceof Text && text.data.startsWith(personal)) text.data = say(`room.score.class.${outcome}`) + text.data.slice(personal.length);
-    }
-  }
-}
 
-const answer = find("[data-rounds] .attempt-answer");
-if (answer) {
+if (hasState(stage, "rounds")) {
   find(".goals")?.append(verdict);
   if (!total.isConnected) find(".rounds-ending .ending-words")?.prepend(total);
   onChange(draw);
-  creditTheClass();
-  new MutationObserver(creditTheClass).observe(answer, { childList: true, characterData: true, subtree: true });
+  onChange(() => { stateOf(stage).mover = state.exploring ? "learner" : "class"; });
+  for (const lead of all(".tap-reply > b")) lead.textContent = say("room.score.class.lost");
 }
