@@ -110,7 +110,9 @@ func (m *moves) addClientFaults(rank int, s *site, long trace.Duration) {
 		m.inject(rank+lower, s.trigger(), a)
 	}
 	inject(penaltyUnless(s.stage == writing), run.Action{Verb: run.Pause, For: long})
-	inject(penaltyUnless(s.stage == writing), run.Action{Verb: run.Stall, For: long})
+	if s.isWork() { // elsewhere, a stall would hold up the lock's own code, which only a pause can do
+		inject(penaltyUnless(s.stage == writing), run.Action{Verb: run.Stall, For: long})
+	}
 	inject(penaltyUnless(s.kind == trace.Enter), run.Action{Verb: run.Clock, Jump: -min(long, run.MaxJump)})
 	inject(penaltyUnless(s.kind == trace.Enter), run.Action{Verb: run.Terminate})
 	inject(possible, run.Action{Verb: run.Crash})

@@ -52,6 +52,11 @@ func (s *step) involves(client string) bool {
 	return s.who == client || s.kind == trace.Send && s.detail == client
 }
 
+// isWork reports whether s belongs to the work that the lock protects.
+func (s *step) isWork() bool {
+	return s.kind == trace.Enter || s.kind == trace.Phase && (s.detail == trace.PhaseRead || s.detail == trace.PhaseWrite)
+}
+
 func stepOf(e *trace.Event) (step, bool) {
 	switch e.Kind {
 	case trace.Send:
