@@ -38,7 +38,7 @@ groups:
       en: How replication lag and restarts lose locks.
       ms: Cara kunci hilang akibat lengah replikasi dan mula semula nod.
       zh: 主从复制延迟和节点重启如何导致锁丢失。
-    scenarios: [one-node, failover-wait, restart-empty, cache-twice]
+    scenarios: [one-node, failover-wait, planned-failover, restart-empty, cache-twice]
 
   - id: cluster
     title: {en: Redis Cluster, ms: Redis Cluster, zh: Redis Cluster}

@@ -41,7 +41,8 @@ func Of(c phrase.Catalog, events []*trace.Event) (wire.Explanation, bool) {
 		return wire.Explanation{}, false
 	}
 	f := r.decide()
-	if f.reason == "" {
+	untested := f.kind < stopped && skippedLast(events) != nil
+	if f.reason == "" || untested {
 		return wire.Explanation{}, false
 	}
 	x := wire.Explanation{Class: f.kind.class(), Seq: f.at.Seq, Rests: f.kind == damaged || f.kind == guarded}
@@ -53,10 +54,15 @@ func Of(c phrase.Catalog, events []*trace.Event) (wire.Explanation, bool) {
 	return x, true
 }
 
-// OrVerdict is like [Of], but falls back on the headline and first cause of the run's verdict.
+// OrVerdict is like [Of], but falls back on the headline and first cause of the run's verdict. If the
+// last action could not run, it says so instead of reporting that all went well.
 func OrVerdict(c phrase.Catalog, events []*trace.Event, v verdict.Verdict) wire.Explanation {
 	if x, ok := Of(c, events); ok {
 		return x
+	}
+	harmless := v.Outcome == trace.VerdictOK || v.Outcome == trace.VerdictGuarded
+	if e := skippedLast(events); e != nil && harmless {
+		return wire.Explanation{Headline: c.Say("fault-answer.skipped"), Reason: whySkipped(c, e), Seq: e.Seq}
 	}
 	x := wire.Explanation{Headline: v.Headline, Reason: v.FirstCause(), Seq: max(len(events)-1, 0)}
 	if i := slices.IndexFunc(events, because.IsDamage); i >= 0 {

@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/words"
@@ -72,6 +73,8 @@ func faultClause(c because.Cause) clause {
 	fault := c.Event
 	next := clause{key: cmp.Or(circumstances[c.Kind], keyLosses[c.Kind]), who: c.Who, nodes: c.Nodes}
 	switch {
+	case c.Away != nil && plannedfailover.IsRequest(c.Away):
+		return clause{key: "failover", seq: c.Away.Seq}
 	case c.Kind == because.PrimaryChanged:
 		if fault = c.Away; fault == nil {
 			return clause{}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/words"
@@ -31,6 +32,8 @@ func (r *run) beforeLoss(change *trace.Event) finding {
 	case len(r.nodes) > 1 && removesKeys(change) && slices.Contains(r.nodes, trace.NodeID(change.Who)) && r.turnAt(change, "") != nil:
 		next := r.first(change, r.end, func(e *trace.Event) bool { return e != change && e.Kind != trace.ClockSet && e.Kind != trace.Expire })
 		return r.onQuorum(cmp.Or(next, r.end)) // by then, a jump has expired its keys
+	case plannedfailover.IsRequest(change):
+		return r.plannedTakeover(change)
 	case !slices.Contains(known, change.What) || len(clients) > 1 || slices.Contains(hit, r.start.Resources[0].ID):
 	case len(clients) == 1:
 		return r.onClient(change, clients[0])

@@ -155,6 +155,9 @@ func writeText(env *environment, o *runOutput) error {
 		fmt.Fprintf(out, "\n%s\n%s", o.phrases.Say("symbol.legend"), legend)
 	}
 	fmt.Fprintln(out)
+	if skipped := faultanswer.Skipped(o.phrases, events); skipped != "" {
+		fmt.Fprintf(out, "%s\n\n", escape(skipped))
+	}
 	v, answer := verdict.Judge(o.phrases, events), o.answer()
 	// If the last action did not do the damage, its answer refers to what the verdict says.
 	answerFirst := answer != nil && (v.Outcome != trace.VerdictBroken || answer.Class == faultanswer.Damaged)

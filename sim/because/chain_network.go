@@ -3,6 +3,7 @@ package because
 import (
 	"slices"
 
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/trace"
 )
 
@@ -64,6 +65,10 @@ func (c *chain) explainFailover(e *trace.Event) {
 	case trace.Demote:
 		c.explain(c.before(e, func(p *trace.Event) bool { return p.Kind == trace.Promote && c.sameShard(p.Node, e.Node) }))
 	case trace.Promote:
+		if request := plannedfailover.Behind(c.events, e); request != nil {
+			c.cite(request)
+			return
+		}
 		c.explain(c.before(e, func(p *trace.Event) bool { return p.Kind == trace.ODown }))
 	case trace.ODown:
 		c.explain(c.before(e, func(p *trace.Event) bool { return p.Kind == trace.SDown && p.Node == e.Node && !p.OK }))

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/analysis/history"
 	"lockstep/internal/analysis/lockloss"
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/trace"
 )
 
@@ -153,6 +154,9 @@ func (s *search) explainLockLoss(c *trace.ClientInfo, key string) {
 	}
 	if len(s.found) == 0 && p != nil {
 		s.findLossBeforeFailover(c, hold, copies, p)
+	}
+	if len(s.found) == 0 {
+		s.findGrantAfterPlannedFailover(hold)
 	}
 	if len(s.found) == 0 {
 		s.findReelection(hold)
@@ -335,8 +339,11 @@ func (s *search) addPromotion(kind string, c *trace.ClientInfo, p *trace.Event) 
 	s.add(Cause{Kind: kind, Who: string(c.ID), Nodes: []trace.NodeID{p.Node}, Event: p, Away: s.faultBehindPromotion(p)})
 }
 
-// faultBehindPromotion returns the fault that disabled the old primary of the failover p, or nil.
+// faultBehindPromotion returns the request for the failover p, the fault that disabled its old primary, or nil.
 func (s *search) faultBehindPromotion(p *trace.Event) *trace.Event {
+	if request := plannedfailover.Behind(s.all, p); request != nil {
+		return request
+	}
 	detected := p.T
 	if e := s.last(func(e *trace.Event) bool { return e.Kind == trace.ODown && string(e.Node) == p.From && e.T <= p.T }); e != nil {
 		detected = e.T

@@ -3,6 +3,7 @@ package scenario
 import (
 	"slices"
 
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/run"
 	"lockstep/sim/run/runjson"
 	"lockstep/sim/strictyaml"
@@ -87,6 +88,10 @@ func (r *worldReader) targets(a *run.Action) []string {
 	switch a.Verb {
 	case run.Crash, run.Restart, run.Clock:
 		return slices.Concat(r.nodes, r.members, r.databases)
+	case run.Command:
+		if plannedfailover.IsCommand(a.Args) {
+			return slices.Concat(r.sentinels, r.nodes)
+		}
 	}
 	return r.nodes // the other verbs need a Redis keyspace
 }

@@ -56,6 +56,7 @@ func TestLessonScenarios(t *testing.T) {
 		"cron-twice":             "A B",
 		"deploy":                 "A B",
 		"paused-leader":          "A B",
+		"planned-failover":       "A B",
 		"failover-wait":          "A B",
 		"fast-clocks":            "A B",
 		"fenced-writer":          "A B",

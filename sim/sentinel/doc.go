@@ -57,6 +57,10 @@
 //     announcement periods [+convert-to-slave], which is how an old primary rejoins. A
 //     replica of the wrong node is redirected after one failover timeout
 //     [+fix-slave-config]. Both require a healthy primary.
+//   - Planned failover [SENTINEL FAILOVER, SRI_FORCE_FAILOVER]. The sentinel increments its
+//     epoch and proceeds to selection, without ODOWN or votes. It sees the promotion in the
+//     replica's next INFO, a second later. The old primary is left to repair, which follows
+//     its second INFO, ten seconds after the switch [SENTINEL_INFO_PERIOD].
 //
 // # Differences from Redis
 //

@@ -17,6 +17,7 @@ type failover struct {
 	selected   trace.NodeID // the replica being promoted
 	pingBefore int          // number of the last ping sent before REPLICAOF NO ONE
 	votes      []string     // the sentinels that elected this one
+	planned    bool         // an operator requested it
 }
 
 type failoverState uint8
@@ -37,7 +38,7 @@ func (s *Sentinel) stepFailover() bool {
 	case electing:
 		if votes := s.votes(); len(votes) >= s.config.votesNeeded() {
 			f.votes = votes
-			s.lead()
+			s.lead(s.selectReplica())
 			return true
 		}
 		if s.now >= f.deadline {
@@ -76,16 +77,16 @@ func (s *Sentinel) stepIdle() bool {
 	return true
 }
 
-// lead selects a replica and starts to promote it.
-func (s *Sentinel) lead() {
+// lead starts to promote the selected replica, or aborts the failover if there is none.
+func (s *Sentinel) lead(selected *node) {
 	f := &s.failover
 	s.emit(Fact{What: Elected, Node: f.old, Epoch: f.epoch, Votes: f.votes})
-	selected := s.selectReplica()
 	if selected == nil {
 		s.abort(WhyNoGoodReplica)
 		return
 	}
 	f.state, f.selected, f.deadline = promoting, selected.id, s.now.Add(s.config.FailoverTimeout)
+	selected.infoAt = s.now
 	s.emit(Fact{What: Selected, Node: selected.id, From: f.old, Epoch: f.epoch})
 	s.promote(selected)
 }
@@ -95,11 +96,22 @@ func (s *Sentinel) promote(n *node) {
 	s.send(string(n.id), ReplicaOf{})
 }
 
-// selectReplica returns the replica to promote, or nil if none is eligible.
+// selectReplica chooses among the nodes that have replied since the primary last changed.
 func (s *Sentinel) selectReplica() *node {
-	var eligible []*node
+	var known []node
 	for _, n := range s.nodes {
-		recent := n.known && s.now.Sub(n.repliedAt) <= 5*s.config.PingEvery
+		if n.known {
+			known = append(known, *n)
+		}
+	}
+	return s.bestReplica(known)
+}
+
+// bestReplica returns the replica to promote, or nil if no candidate is eligible.
+func (s *Sentinel) bestReplica(candidates []node) *node {
+	var eligible []node
+	for _, n := range candidates {
+		recent := s.now.Sub(n.repliedAt) <= 5*s.config.PingEvery
 		if n.id != s.disk.primary && !n.down && recent && n.linkDown <= s.maxLinkDown() && s.config.priority(n.id) > 0 {
 			eligible = append(eligible, n)
 		}
@@ -107,13 +119,14 @@ func (s *Sentinel) selectReplica() *node {
 	if len(eligible) == 0 {
 		return nil
 	}
-	return slices.MinFunc(eligible, func(a, b *node) int {
+	best := slices.MinFunc(eligible, func(a, b node) int {
 		return cmp.Or(
 			cmp.Compare(s.config.priority(a.id), s.config.priority(b.id)),
 			cmp.Compare(b.offset, a.offset),
 			cmp.Compare(a.id, b.id),
 		)
 	})
+	return s.node(best.id)
 }
 
 // maxLinkDown is the longest a replica may have been disconnected and still be
@@ -140,7 +153,7 @@ func (s *Sentinel) checkPromotion(n *node) {
 	}
 	s.emit(Fact{What: Promoted, Node: n.id, From: f.old, Epoch: f.epoch, Votes: f.votes})
 	done := *f
-	s.switchTo(n.id, done.epoch)
+	s.switchTo(n.id, done.epoch, done.planned)
 	done.state, done.deadline = reconfiguring, s.now.Add(s.config.FailoverTimeout)
 	s.failover = done
 	for _, other := range s.nodes {

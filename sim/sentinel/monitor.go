@@ -20,6 +20,7 @@ type node struct {
 	repliedAt trace.Local
 	follows   trace.NodeID
 	roleSince trace.Local // when it first reported its current role and primary
+	infoAt    trace.Local // its role has no consequences before this time: see infoPeriod
 	offset    int64
 	linkDown  trace.Duration // how long it had been disconnected from its primary, as last reported
 
@@ -59,8 +60,10 @@ func (s *Sentinel) handlePong(n *node, m Pong) {
 	}
 	n.known, n.repliedAt, n.follows, n.offset = true, s.now, m.Follows, m.Offset
 	n.linkDown = m.LinkDown
-	s.checkPromotion(n)
-	s.repair(n)
+	if s.now >= n.infoAt {
+		s.checkPromotion(n)
+		s.repair(n)
+	}
 }
 
 // updateSDown moves a node into or out of SDOWN.

@@ -33,6 +33,7 @@ type persistentState struct {
 	epoch       int64 // the highest epoch seen
 	primary     trace.NodeID
 	configEpoch int64  // the epoch in which primary was promoted
+	planned     bool   // an operator requested that promotion
 	vote        string // the candidate that it last voted for
 	voteEpoch   int64  // the epoch of that vote
 }
@@ -64,7 +65,7 @@ func New(c Config, now trace.Local) (*Sentinel, error) {
 func (s *Sentinel) Restart(now trace.Local) {
 	*s = Sentinel{config: s.config, disk: s.disk, now: now}
 	for _, id := range s.config.Nodes {
-		s.nodes = append(s.nodes, &node{id: id})
+		s.nodes = append(s.nodes, &node{id: id, repliedAt: now, infoAt: now})
 	}
 	for _, id := range s.config.Sentinels {
 		s.peers = append(s.peers, &peer{id: id})
@@ -103,7 +104,11 @@ func (s *Sentinel) Receive(now trace.Local, from string, m Message) []Out {
 		}
 	case Announcement:
 		if p := s.peer(from); p != nil {
-			s.handleAnnouncement(m)
+			s.handleAnnouncement(m, false)
+		}
+	case plannedAnnouncement:
+		if p := s.peer(from); p != nil {
+			s.handleAnnouncement(m.Announcement, true)
 		}
 	}
 	s.advance()

@@ -3,6 +3,7 @@ package world
 import (
 	"strconv"
 
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/redis"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -156,7 +157,11 @@ func (w *world) applyMachineFault(f *scheduledFault, index int, e trace.Event) {
 			return
 		}
 	case *sentinelHost:
-		w.applyServerFault(f, index, m, e)
+		if f.Verb == run.Command && plannedfailover.IsCommand(f.Args) {
+			m.failOver(f.Args, e)
+		} else {
+			w.applyServerFault(f, index, m, e)
+		}
 		return
 	case *database:
 		w.applyServerFault(f, index, m, e)

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/internal/testing/coursetest"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -169,7 +170,9 @@ func (p *simulator) draw(t *rapid.T, events []trace.Event) (l leaf, now trace.Ti
 func tookEffect(events []trace.Event, by string, a *run.Action) bool {
 	return slices.ContainsFunc(events, func(e trace.Event) bool {
 		done := (e.Kind == trace.Fault || e.Kind == trace.Heal) && e.By == by && e.Why == ""
-		return done || a.Verb == run.Command && e.Kind == trace.Exec && e.Who == trace.Operator && e.T == a.At
+		// The state does not hold a sentinel's own view, so only the sentinel can refuse a failover.
+		refused := e.By == by && (e.Why == plannedfailover.WhyInProgress || e.Why == plannedfailover.WhyNoReplica)
+		return done || refused || a.Verb == run.Command && e.Kind == trace.Exec && e.Who == trace.Operator && e.T == a.At
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
@@ -42,6 +43,10 @@ func (m *builder) sentinel(n *trace.NodeState) []Offer {
 		m.restart(target, n.Down),
 		m.clock(run.Action{Target: target.Target}, n.Clock.Rate(), false),
 		m.links(target.Target),
+		{
+			Label: m.phrases.Say("hands.failover"), Blocked: m.blocked(n.Down, "down", "who", target.Target),
+			Action: run.Action{Verb: run.Command, Of: run.OfNode, Target: target.Target, Args: plannedfailover.Command()},
+		},
 		{Label: m.phrases.Say("hands.console"), Console: true, Blocked: m.blocked(true, "sentinel", "who", target.Target)},
 	}
 }

@@ -241,6 +241,7 @@ Restore normal clock speed
 Restart [s1 is up.]
 Clock
 Links
+Fail over (SENTINEL FAILOVER)
 Run a command… [s1 is a sentinel. It stores no keys and has no console.]
 `},
 		{"a sentinel's crash", "node:s1", nil, "Crash", "Stay down\nRestart after 1s 5s 30s\n"},

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -156,6 +157,8 @@ func (d *differ) action(a *run.Action) string {
 	key := "branch." + a.Verb.String()
 	if a.Verb == run.Clock && a.Rate != 0 {
 		key += ".rate"
+	} else if plannedfailover.IsCommand(a.Args) {
+		key = "branch.failover"
 	}
 	return d.phrases.Say(key, "who", a.Target, "for", d.span(a.For), "by", d.span(a.By), "part", percent(a.PPM),
 		"from", a.Link[0], "to", a.Link[1], "sides", partitionLabel(a.Cut), "msg", d.messageLabel(a.Msg),

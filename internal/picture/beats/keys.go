@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/trace"
 	"lockstep/web/truth"
 )
@@ -163,6 +164,12 @@ func (s *story) promote(node trace.NodeID) {
 			break
 		}
 		text = say("takes-over.with", "with", string(c.ID))
+	}
+	if e := s.events[s.index]; plannedfailover.Behind(s.events[:s.index], e) != nil {
+		l = lead{} // nobody voted
+		if old := s.st.Node(trace.NodeID(e.From)); old != nil && !old.Down && old.Role == trace.RolePrimary && text.key != "takes-over.without" {
+			text = say("takes-over.too", "node", e.From)
+		}
 	}
 	s.tell(Promoted, string(node), l, text)
 }

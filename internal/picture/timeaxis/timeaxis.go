@@ -4,6 +4,7 @@
 package timeaxis
 
 import (
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -62,6 +63,8 @@ func FaultKey(what string) string {
 		return "space.evicted"
 	case trace.WhatCommand:
 		return "space.command"
+	case plannedfailover.What:
+		return "space.failover"
 	case trace.WhatTerminate:
 		return "scene.sigterm"
 	}

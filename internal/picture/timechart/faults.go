@@ -3,6 +3,7 @@ package timechart
 import (
 	"slices"
 
+	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
@@ -91,7 +92,7 @@ func (c *Chart) readFault(e *trace.Event, row int, labeled bool) {
 		default:
 			text = c.say("clock.slow", "n", trace.Decimal(-drift, 4))
 		}
-	case trace.WhatFlush, trace.WhatEvict:
+	case trace.WhatFlush, trace.WhatEvict, plannedfailover.What:
 	default:
 		return
 	}

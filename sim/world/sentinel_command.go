@@ -1,0 +1,32 @@
+package world
+
+import (
+	"lockstep/internal/analysis/plannedfailover"
+	"lockstep/sim/sentinel"
+	"lockstep/sim/trace"
+)
+
+// failOver runs an operator's SENTINEL FAILOVER, and records it as the fault e.
+func (s *sentinelHost) failOver(args []string, e trace.Event) {
+	var outs []sentinel.Out
+	switch e.What = plannedfailover.What; {
+	case s.down:
+		e.Why = trace.WhyNodeDown
+	case len(args) != len(plannedfailover.Command()):
+		e.Why = plannedfailover.WhyArguments
+	default:
+		outs, e.Why = s.sentinel.Failover(s.now(), s.crashedNodes())
+	}
+	if s.w.emit(e); e.Why == "" {
+		s.handleOutputs(nil, outs)
+	}
+}
+
+func (s *sentinelHost) crashedNodes() (ids []trace.NodeID) {
+	for _, h := range s.w.hosts {
+		if h.down {
+			ids = append(ids, h.id)
+		}
+	}
+	return ids
+}

@@ -1,0 +1,53 @@
+package world_test
+
+import (
+	"slices"
+	"testing"
+
+	"lockstep/internal/analysis/plannedfailover"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+func failOverAt(at trace.Time) run.Action {
+	return run.Action{At: at, Verb: run.Command, Target: "s1", Args: plannedfailover.Command()}
+}
+
+func TestPlannedFailoverLeavesTwoPrimaries(t *testing.T) {
+	crash := func(id string) run.Action { return run.Action{Verb: run.Crash, Of: run.OfSentinel, Target: id} }
+	for name, actions := range map[string][]run.Action{
+		"before the first ping":       {failOverAt(0)},
+		"later":                       {failOverAt(7 * second)},
+		"without the other sentinels": {crash("s2"), crash("s3"), failOverAt(second)},
+	} {
+		c := sentinelConfig(nil)
+		c.Clients[1].Start = 29 * second // keeps the run going
+		var changes []trace.Event
+		for _, e := range playUntil(t, c, 30*second, actions...) {
+			if e.Kind == trace.Promote || e.Kind == trace.Demote || e.Kind == trace.SDown || e.Purpose == trace.ToVote {
+				changes = append(changes, e)
+			}
+		}
+		if len(changes) != 2 || changes[0].Node != "n2" || changes[1].Node != "n1" {
+			t.Fatalf("%s: want only a promotion of n2 and a demotion of n1, got %v", name, changes)
+		}
+		if both := changes[1].T - changes[0].T; both < 11*second || both > 12*second+second/10 {
+			t.Errorf("%s: two primaries for %v, want 11 to 12 s", name, both)
+		}
+	}
+}
+
+func TestPlannedFailoverRefusals(t *testing.T) {
+	for why, actions := range map[string][]run.Action{
+		plannedfailover.WhyInProgress: {failOverAt(second), failOverAt(second + second/2)},
+		plannedfailover.WhyNoReplica:  {{At: second, Verb: run.Crash, Target: "n2"}, failOverAt(second + 1)},
+		plannedfailover.WhyArguments:  {{Verb: run.Command, Target: "s1", Args: []string{"sentinel", "failover"}}},
+		trace.WhyNodeDown:             {{Verb: run.Crash, Of: run.OfSentinel, Target: "s1"}, failOverAt(second)},
+		trace.WhyNoRedis:              {{Verb: run.Command, Target: "s1", Args: []string{"PING"}}},
+	} {
+		events := playUntil(t, sentinelConfig(nil), 5*second, actions...)
+		if !slices.ContainsFunc(events, func(e trace.Event) bool { return e.Kind == trace.Fault && e.Why == why }) {
+			t.Errorf("no refusal says %q", why)
+		}
+	}
+}
