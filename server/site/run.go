@@ -139,6 +139,8 @@ func (rp *runPages) view(v *view, shown *lesson.Scene, events []trace.Event) (*r
 	}
 	if r.Program() != "" {
 		x.Summary = "" // the scenario's summary describes the built-in lock
+	} else if x.Summary != "" && len(r.Params)+len(r.Actions)+len(r.Choices) > 0 {
+		x.Summary = v.Say("site.run.original", "summary", x.Summary)
 	}
 	end := &events[len(events)-1]
 	x.Outcome = runBadge(v.phrases, events)

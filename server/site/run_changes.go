@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"lockstep/sim/run"
-	"lockstep/sim/run/runjson"
+	"lockstep/web/narrate"
 	"lockstep/web/phrase"
 )
 
@@ -28,7 +28,7 @@ func runChanges(say phrase.Catalog, r *run.Run) []string {
 		}
 		return r.Params[i].Name + ": " + r.Params[i].Value
 	})
-	list(len(r.Actions), func(i int) string { return string(runjson.Append(nil, r.Actions[i])) })
+	list(len(r.Actions), func(i int) string { return narrate.Changed(say, &run.Run{}, &run.Run{Actions: r.Actions[i : i+1]}) })
 	if n := len(r.Choices); n > 0 {
 		all = append(all, say.Say("site.run.changed.choices", "n", strconv.Itoa(n)))
 	}

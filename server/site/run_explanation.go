@@ -23,7 +23,8 @@ type runExplanation struct {
 func explainRun(say phrase.Catalog, lang string, events []*trace.Event) runExplanation {
 	const width, height = 400, 260
 	v := verdict.Judge(say, events)
-	x := runExplanation{Why: words.Unbroken(v.Why), Promise: v.Promise, Evidence: evidence.Of(say, events)}
+	why := verdict.Join(say, faultanswer.Skipped(say, events), v.Why)
+	x := runExplanation{Why: words.Unbroken(why), Promise: v.Promise, Evidence: evidence.Of(say, events)}
 	if timechart.HasStory(events[0]) {
 		story := timechart.VerdictStory(say, timechart.Run{Events: events, Answer: faultanswer.ForVerdict(say, events, v)}, v.At)
 		x.Story = template.HTML(story.Picture(width, height, draw.Options{Lang: lang, ID: "run-story"}).SVG())

@@ -39,7 +39,8 @@ func TestRunOfACell(t *testing.T) {
 		}
 		body = html.UnescapeString(w.Body.String())
 		for _, want := range []string{
-			words["site.run.changed"], "<li>lock.ttl: 9s</li>", `<li>{"at":"1.2s","crash":{"node":"n1"}}</li>`,
+			words["site.run.changed"], "<li>lock.ttl: 9s</li>", "<li>" + words.Say("branch.crash", "who", "n1"),
+			`<p class="lede">` + words.Say("site.run.original", "summary", ""),
 			"<li>" + words.Say("site.run.changed.choices", "n", "1") + "</li>", "<li>" + words.Say("site.run.seed", "seed", "7") + "</li>",
 		} {
 			if !strings.Contains(body, want) {
