@@ -8,7 +8,6 @@ interface ViewerState {
   variant?: string; // the run that a lesson's scene shows in place of its own
   stop?: string; // the number of the stop at which a guided scene is, or to which it is playing
   lastStop?: ""; // that is its last one
-  open?: "chart"; // the page first shows it at that stop, which is its chart
   rest?: string; // for how many milliseconds automatic playback stays there
   step?: string; // from 0 to 5 while the picture lists Redlock's steps
   asking?: string; // the id of the open prediction
@@ -52,6 +51,7 @@ interface ServedState {
   start?: string;
   detail?: string; // the kind of picture
   chart?: string; // the frame of its time chart
+  open?: "chart"; // the page first shows it at its last stop, which is that chart
   compare?: string; // the changes that make a second run
   label?: string;
   compareLabel?: string;
