@@ -54,6 +54,7 @@ var faultCases = []struct {
 	{name: "a pause at the end of the work", params: redlock, actions: `{"at":"3.9s","pause":{"client":"A","for":"8.5s"}}`, want: "paused 8.5 s"},
 	{name: "two pauses", params: append([]string{"fencing", "on"}, single...), actions: `{"at":"1s","pause":{"client":"A","for":"8.5s"}},{"at":"6s","pause":{"client":"B","for":"8.5s"}}`, want: ">rejected<", omit: " < "},
 	{name: "a crashed holder", params: single, actions: `{"at":"1s","crash":{"client":"A"}}`, want: "A crashes|lease unheld|>A’s key"},
+	{name: "an empty disk", params: []string{"cluster", "{single: {persistence: always}}"}, actions: `{"at":"0s","crash":{"node":"n1"}}`, want: "no lock to acquire", omit: "on disk"},
 	{name: "a deleted key", params: single, actions: `{"at":"1s","command":{"node":"n1","args":["FLUSHALL"]}}`, want: "FLUSHALL by hand"},
 }
 

@@ -281,6 +281,7 @@ func (p *storyPanel) readElection(s lockState) {
 
 // outageTexts returns the labels of a period in which no lock can be granted.
 func (p *storyPanel) outageTexts(s lockState) []string {
+	stored := func(l *history.Lease) bool { return l.Key == p.start.Clients[0].Key && l.Covers(s.since) }
 	switch replicas := s.nodes.Replicas(); {
 	case p.start.Clients[0].UsesQuorum():
 		return []string{p.say("story.no-quorum")}
@@ -288,7 +289,7 @@ func (p *storyPanel) outageTexts(s lockState) []string {
 		return []string{p.say("story.not-promoted", "node", string(replicas[0])), p.say("story.no-primary")}
 	case s.nodes.Primary != "":
 		return []string{p.say("story.no-primary")}
-	case p.start.Nodes[0].Fsync == trace.FsyncAlways:
+	case p.start.Nodes[0].Fsync == trace.FsyncAlways && slices.ContainsFunc(p.h.Leases, stored):
 		return []string{p.say("story.down.saved"), p.say("story.down")}
 	}
 	return []string{p.say("story.down.no-lock"), p.say("story.down")}
