@@ -1,5 +1,7 @@
 package lockpanel
 
+import "lockstep/sim/trace"
+
 // candidates returns the switches that address the cause of a broken row.
 func (s *Setup) candidates(row *Row) []string {
 	var names []string
@@ -9,6 +11,8 @@ func (s *Setup) candidates(row *Row) []string {
 	switch {
 	case s.fenced():
 		return append(names, "reads")
+	case s.hasSentinels() && len(s.servers(trace.RoleReplica)) > 1:
+		// One replica can acknowledge the key while another is promoted, despite fsync and WAIT.
 	case row.Reason == reasonEmptyRestart:
 		return append(names, "fencing", "fsync")
 	case row.Reason == reasonFailover || row.Reason == reasonTwoPrimaries:

@@ -104,6 +104,8 @@ func TestRowsTeachTheirConditionsAndRemedies(t *testing.T) {
 		{"down_after=30", Crash, "Unavailable for about 31 s", "fencing", "one-node-is-not-enough"},
 		{"setup=sentinel", Split, "still reaches the old primary", "fencing", "one-node-is-not-enough"},
 		{"replicas=1", Split, "two primaries", "fencing wait", "one-node-is-not-enough"},
+		{"replicas=1", Crash, "restart before Sentinel replaces it", "fencing", "one-node-is-not-enough"},
+		{"replicas=1 fsync=on work=50ms", Crash, "Breaks with 1.1 s of work", "fencing wait", "one-node-is-not-enough"},
 		{"wait=on", Split, "a replica that stays with the old primary", "fencing", "one-node-is-not-enough"},
 		{"setup=single work=8", NoFault, "the lock expires", "watchdog fencing", "how-long"},
 		{"setup=single fencing=on", Pause, "holds the data issues the tokens. Both reads and writes", "", "fencing"},
