@@ -74,7 +74,7 @@ rows.detail.old-primary: "Ini berlaku jika klien masih dapat menghubungi induk l
 rows.detail.whole-work: "Tempoh {length} itu dikira dari saat kunci diperoleh hingga penulisan. Bandingkannya dengan TTL {ttl}."
 rows.detail.no-release: "Pemegang yang terputus tidak dapat melepaskan kunci, jadi klien lain menunggu sehingga {ttl} untuk kunci itu luput."
 rows.detail.tokens.resource: "Token dikeluarkan oleh pangkalan data yang menyimpan data itu."
-rows.detail.tokens.consensus: "Token dikeluarkan oleh perkhidmatan konsensus."
+rows.detail.tokens.consensus: "Token dikeluarkan oleh servis konsensus."
 rows.detail.tokens.redis: "Token dikeluarkan oleh pembilang dalam Redis, yang boleh berundur selepas failover atau mula semula."
 rows.detail.reads: "Bacaan dan penulisan kedua-duanya disemak."
 rows.detail.writes-only: "Penulisan disemak, tetapi bacaan tidak."
