@@ -57,7 +57,8 @@ func TestPanelFromALockToItsRemedy(t *testing.T) {
 	g.openRow("crash")
 	g.waitForText(".answer", "sold twice")
 	g.enterOn(".row-advice [name=fsync]")
-	g.waitForText("[data-answer=protected] .answer", "fsync")
+	g.waitForText(lockRow("crash")+"[aria-pressed=true]", "intact")
+	g.waitOnScreen("[data-answer]:not([data-answer=damaged]) .answer")
 	g.waitOnScreen(".row-advice [name=fsync][aria-checked=true]")
 
 	g.openRow("pause")

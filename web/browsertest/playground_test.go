@@ -14,7 +14,7 @@ func TestPlaygroundFirstVisit(t *testing.T) {
 			g := waitStage(open(t, serve(t).address+"en/play/sandbox", s))
 			g.waitOnScreen(fencingSwitch)
 			g.openRow("pause")
-			g.waitForText("[data-answer=damaged] .answer", "charged twice")
+			g.waitForText("[data-answer=damaged] .answer", "pays twice")
 			g.enterOn(fencingSwitch)
 			g.waitForText("[data-answer=protected] .answer", "fencing rejected")
 			if n := eval[int](g.tab, `[...document.querySelectorAll("#stage :is(a, button, input, select, summary):not(.lock-row)")].filter(el => el.checkVisibility()).length`); n > 12 {
