@@ -50,9 +50,11 @@ func (s *Stage) Framed() {
 		s.experiments.draw()
 		s.faultList.draw()
 	}
-	s.lock.publish()
 	s.story.draw()
 	s.playEarlyMove()
+	if s.early.name == "" {
+		s.lock.publish()
+	}
 	s.outcome.request()
 	s.address.scheduleWrite()
 	s.reporter.reportChanges()

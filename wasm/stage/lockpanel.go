@@ -24,8 +24,13 @@ type lockPanel struct {
 	published *tree.Branch
 }
 
-// publish sets data-lock to the lock's run without its faults, and data-row to the open row.
+// publish sets data-lock to the lock's run without its faults, and data-row to the open row. It waits
+// until the server has accepted a change, and repeats the old values if that was refused.
 func (p *lockPanel) publish() {
+	if p.playback.incoming != nil {
+		p.published = nil
+		return
+	}
 	if p.published == p.history.current() || !p.view.Has(labpart.Panel) {
 		return
 	}
@@ -39,6 +44,12 @@ func (p *lockPanel) publish() {
 	} else {
 		p.view.SetAttr(Whole, "data-row", row)
 	}
+}
+
+// refuse reports why a change failed, and returns the panel to the shown lock.
+func (p *lockPanel) refuse(err error) {
+	p.published = nil
+	p.editor.showError(err)
 }
 
 // parseLock reads "LINK" or, in the shop, "LINK SETUP". It returns the change that gives a run
@@ -63,7 +74,7 @@ func (p *lockPanel) showLock(arg string) {
 	}
 	change, newSetup, err := p.parseLock(arg)
 	if err != nil {
-		p.editor.showError(err)
+		p.refuse(err)
 		return
 	}
 	l, inShop := p.playback.shown, showsShop(p.view, p.playback)
@@ -73,7 +84,7 @@ func (p *lockPanel) showLock(arg string) {
 	}
 	_, row := p.history.lock()
 	if err := p.history.editLock(func(t *tree.Tree) error { return t.Revise(change) }); err != nil {
-		p.editor.showError(err)
+		p.refuse(err)
 		return
 	}
 	switch next := p.history.current(); {
@@ -116,7 +127,7 @@ func (p *lockPanel) showRow(arg string) {
 		})
 	}
 	if err != nil {
-		p.editor.showError(err)
+		p.refuse(err)
 		return
 	}
 	const end = trace.Time(run.TimeLimit)

@@ -92,3 +92,18 @@ func TestAShopThatFailsWithoutAFaultGetsAnAnswer(t *testing.T) {
 		t.Errorf("the page says %s", text)
 	}
 }
+
+func TestARefusedLockReturnsThePanelToTheShownOne(t *testing.T) {
+	r := openShop(t, 0)
+	state := r.view.attr[Whole]
+	lock := state["data-lock"]
+	delete(state, "data-lock")
+	r.rejectAll = true
+	r.s.Do("lock", r.withSetup(shop.Single))
+	if r.frame(); state["data-lock"] != "" {
+		t.Error("a lock is published before the server has accepted it")
+	}
+	if r.playFor(wall.Second); state["data-lock"] != lock {
+		t.Errorf("the panel is given %q, want %q", state["data-lock"], lock)
+	}
+}

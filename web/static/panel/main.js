@@ -14,6 +14,7 @@ const results = part(".lock-results");
 /** @type {Lock} Its run is "" until the viewer has read the address. */
 let lock = { run: location.hash.includes("=") || document.body.dataset.room ? "" : state.run ?? "", fields: [] };
 let openRow = "";
+let sent = { run: "", row: "" }; // what the viewer was last told to show
 /** @type {Record<string, string>} The changed fields that the server has yet to apply. */
 let changes = {};
 /** @type {AbortController | undefined} The update in progress. */
@@ -40,6 +41,7 @@ function show() {
   const row = openRow ? findOpenRow() ?? lock.rows?.[0] : undefined;
   const own = `${lock.run} ${valueOf(lock.fields, "setup") ?? ""}`;
   openRow = row?.run ? row.id : "";
+  sent = { run: lock.run, row: openRow };
   if (row?.run) queueCommand(stage, "row", `${row.id} ${row.run} ${own}`);
   else queueCommand(stage, "lock", own);
   markRow(openRow);
@@ -150,12 +152,13 @@ new ResizeObserver(() => {
 let seen = { run: lock.run, row: "" };
 watchState(stage, ["lock", "row"], () => {
   const { lock: run = "", row = "" } = state;
-  const before = seen;
+  const repeated = run === seen.run && row === seen.row;
+  const echoed = run === sent.run && row === sent.row;
+  const userIsAhead = panel.hasAttribute("data-ahead") || Object.keys(changes).length > 0;
   seen = { run, row };
-  const otherLock = run !== before.run && run !== lock.run;
-  const otherRow = row !== before.row && row !== openRow;
-  if (!otherLock && !otherRow) return;
-  if (otherLock) {
+  if (run === lock.run && row === openRow) return;
+  if (userIsAhead && (repeated || echoed)) return;
+  if (run !== lock.run) {
     lock = { run, fields: [] };
     clearProblems();
   }

@@ -92,7 +92,7 @@ export function drawAdvice(row, fields) {
   const words = /** @type {Record<string, string>} */ (advice.dataset);
   const remedies = row.remedies ?? [];
   setText(find("p > span", advice), row.detail ?? "");
-  setText(find("b", advice), remedies.length ? words.try.replace("#", remedies.map(({ label }) => label).join(words.or)) : "");
+  setText(find("b", advice), remedies.length ? words.suggest.replace("#", remedies.map(({ label }) => label).join(words.or)) : "");
   const link = /** @type {HTMLAnchorElement} */ (find("a", advice));
   link.hidden = !row.lesson;
   if (row.lesson) {
