@@ -18,6 +18,7 @@ func TestAdviceIsInEveryLanguage(t *testing.T) {
 		{"pages/cheat-sheet", "the payment row is the idempotency key", `#payment-row`},
 		{"locks-in-ten-minutes", "a retry charges nothing", `fence = 2\s+AND status = 'unpaid'`},
 		{"one-node-is-not-enough", "Sentinel waits 30 s by default", "`down-after-milliseconds`[^.。]* 30 "},
+		{"one-node-is-not-enough", "the old primary is demoted before its writes resume", "(?s)CLIENT PAUSE.*`REPLICAOF`.*CLIENT UNPAUSE"},
 	} {
 		for _, lang := range phrase.Languages {
 			text, err := lessons.FS.ReadFile(tt.file + "." + lang + ".md")

@@ -126,6 +126,9 @@ one-node-is-not-enough#wait:
   - "how do I wait until the replica has the lock"
 one-node-is-not-enough#two-replicas:
   - "does the WAIT command make the lock strongly consistent"
+one-node-is-not-enough#planned:
+  - "is a manual SENTINEL FAILOVER safe for locks"
+  - "how do I switch the primary for maintenance or an upgrade"
 one-node-is-not-enough#one-node:
   - "does the lock survive a Redis restart"
   - "systemd restarted the primary before the failover"

@@ -120,6 +120,9 @@ one-node-is-not-enough#wait:
   - "macam mana nak pastikan replika dah terima kunci"
 one-node-is-not-enough#two-replicas:
   - "perintah WAIT jamin kunci selamat ke"
+one-node-is-not-enough#planned:
+  - "selamat ke buat SENTINEL FAILOVER secara manual"
+  - "macam mana tukar induk untuk penyelenggaraan"
 one-node-is-not-enough#one-node:
   - "kunci hilang bila Redis restart"
   - "systemd mula semula induk sebelum failover"

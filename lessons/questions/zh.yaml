@@ -121,6 +121,9 @@ one-node-is-not-enough#wait:
   - "怎么等锁同步到从节点"
 one-node-is-not-enough#two-replicas:
   - "WAIT 命令能保证强一致吗"
+one-node-is-not-enough#planned:
+  - "手动执行 SENTINEL FAILOVER 安全吗"
+  - "维护或升级时怎么切换主节点"
 one-node-is-not-enough#one-node:
   - "Redis 重启后锁还在吗"
   - "systemd 在故障转移之前重启了主节点"
