@@ -43,6 +43,7 @@ var faultCases = []struct {
 }{
 	{name: "a stale key on the new primary", actions: `{"at":"6s","crash":{"node":"n1"}}`, want: "n1 crashes|B’s key", omit: "has key|has the key"},
 	{name: "an expired key on the new primary", actions: `{"at":"1s","pause":{"client":"A","for":"10s"}},{"at":"7.4s","crash":{"node":"n1"}}`, want: "copy lost|B’s key", omit: "has key|has the key"},
+	{name: "a planned failover", actions: `{"at":"3s","command":{"node":"s1","args":["SENTINEL","FAILOVER","mymaster"]}}`, want: "planned failover|old primary"},
 	{name: "three crashes", actions: `{"at":"1s","crash":{"sentinel":"s1"}},{"at":"1.1s","crash":{"sentinel":"s2"}},{"at":"1.2s","crash":{"node":"n1"}}`, want: "s1, s2 and n1 crash"},
 	{name: "a range of nodes", params: redlock, actions: `{"at":"1s","crash":{"node":"n1"}},{"at":"1.1s","crash":{"node":"n2"}},{"at":"1.2s","crash":{"node":"n3"}}`, want: "n1 to n3 crash"},
 	{name: "a crash before slow work", params: []string{"lock.watchdog", "3s"}, actions: `{"at":"3.2s","crash":{"node":"n1"}},{"at":"3.4s","stall":{"client":"A","for":"8.5s"}}`, want: "n1 crashes|slow work"},

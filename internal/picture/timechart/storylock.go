@@ -266,6 +266,9 @@ func (p *storyPanel) readElection(s lockState) {
 			holder = h.Start.Who
 		}
 	}
+	if lost := holder != "" && s.hold == nil; !lost && p.readOldPrimary(s) {
+		return
+	}
 	switch {
 	case s.key == nil:
 		key = "story.promoted.empty"
