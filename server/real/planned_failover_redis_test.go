@@ -1,6 +1,6 @@
 //go:build redis
 
-package sentinel_test
+package real_test
 
 import (
 	"fmt"
@@ -155,7 +155,7 @@ func startRedisGroup(t *testing.T, replicas, required int) (nodes []server, lead
 		p := realtest.Server(t, real.Settings{Config: []string{
 			"min-replicas-to-write", strconv.Itoa(required), "replica-priority", strconv.Itoa(i + 1),
 		}})
-		nodes = append(nodes, connect(t, p))
+		nodes = append(nodes, dialServer(t, p))
 		if i == 0 {
 			primary = p
 		} else {
@@ -168,7 +168,7 @@ func startRedisGroup(t *testing.T, replicas, required int) (nodes []server, lead
 	}
 	for range 3 {
 		watch := real.Watch{Name: "mymaster", Primary: primary.Addr(), Quorum: 2, DownAfter: 30 * time.Second, FailoverTimeout: 3 * time.Minute}
-		leader = connect(t, realtest.Sentinel(t, watch, real.Settings{}))
+		leader = dialServer(t, realtest.Sentinel(t, watch, real.Settings{}))
 	}
 	poll(t, leader, "INFO sentinel", fmt.Sprintf("slaves=%d,sentinels=3", replicas))
 	time.Sleep(time.Second) // as on a settled sentinel, the replicas' last INFO is now over a second old
@@ -178,8 +178,8 @@ func startRedisGroup(t *testing.T, replicas, required int) (nodes []server, lead
 // A server runs a command, and returns its reply or error as text.
 type server func(command string) string
 
-// connect returns a client that reconnects, because Sentinel closes the connections of a node that it reconfigures.
-func connect(t *testing.T, p *real.Process) server {
+// dialServer returns a client that reconnects, because Sentinel closes the connections of a node that it reconfigures.
+func dialServer(t *testing.T, p *real.Process) server {
 	client := redis.NewClient(&redis.Options{Addr: p.Addr(), Protocol: 2, ReadTimeout: time.Minute, MinRetryBackoff: -1, MaxRetryBackoff: -1})
 	t.Cleanup(func() { client.Close() })
 	return func(command string) string {
