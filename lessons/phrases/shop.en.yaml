@@ -42,7 +42,7 @@ shop.hint.holder: "{tap} any box to break it. Try the client that holds the lock
 shop.hint.resume: "Wait and watch. {tap} {who} again to resume it early."
 shop.hint.hurry: "Wait and watch. {tap} the stock again to let {who} finish."
 shop.hint.fence: "Turn on Fencing to replay that fault."
-shop.hint.no-fault: "These settings go wrong without any fault. What breaks it shows why."
+shop.hint.no-fault: "This lock fails without any fault. See “What breaks it”."
 shop.hint.fenced: "Now try another setup."
 shop.hint.lesson: "Lesson: Fencing"
 shop.hint.watchdog: "Turn on Watchdog to replay this fault."

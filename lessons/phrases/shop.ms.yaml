@@ -42,7 +42,7 @@ shop.hint.holder: "{tap} mana-mana kotak untuk menggagalkannya. Cuba klien yang 
 shop.hint.resume: "Tunggu dan lihat. {tap} {who} lagi untuk menyambungnya lebih awal."
 shop.hint.hurry: "Tunggu dan lihat. {tap} stok lagi supaya {who} dapat selesai."
 shop.hint.fence: "Hidupkan Token pagar untuk main semula."
-shop.hint.no-fault: "Tetapan ini bermasalah walaupun tiada kegagalan disuntik. Lihat Punca ia gagal."
+shop.hint.no-fault: "Tetapan ini bermasalah walaupun tiada kegagalan disuntik. Lihat “Punca ia gagal”."
 shop.hint.fenced: "Kini cuba susunan lain."
 shop.hint.lesson: "Pelajaran: Token pagar"
 shop.hint.watchdog: "Hidupkan Pengawas untuk main semula."

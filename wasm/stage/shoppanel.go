@@ -4,6 +4,7 @@ import (
 	"lockstep/internal/picture/beats"
 	"lockstep/internal/picture/pacing"
 	"lockstep/internal/playground/shop"
+	"lockstep/sim/trace"
 	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
@@ -38,7 +39,7 @@ func (s *shopPanel) draw() {
 	if s.answer.shown != nil {
 		answered = shop.Hint{Key: l.answer.Hint, Who: l.answer.HintWho}
 	}
-	if l.failsUntouched() {
+	if l.failsUntouched() && l.verdict.Verdict == trace.VerdictBroken {
 		answered = shop.Hint{Key: "shop.hint.no-fault"}
 	}
 	if hint := shop.HintAt(l.player.State(), answered, len(l.run.Actions) > 0); changed || hint != s.hint {

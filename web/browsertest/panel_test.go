@@ -43,7 +43,7 @@ func TestPanelFromALockToItsRemedy(t *testing.T) {
 	t.Parallel()
 	f := serve(t)
 	g := waitStage(open(t, f.address+"en/play?free", laptopScreen))
-	g.allowErrors("400", "ERR_ABORTED")
+	g.allowErrors("400")
 	g.chooseSetup("single")
 	g.enterField("ttl", "30")
 	g.enterField("work", "2秒")
