@@ -14,6 +14,7 @@ import (
 
 	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/internal/testing/coursetest"
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/run"
@@ -88,6 +89,34 @@ func TestPlannedFailoverMatchesRedis(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// The lesson and the manual give this procedure. Without its REPLICAOF, both primaries grant the lock.
+func TestPausedFailoverGrantsALockOnce(t *testing.T) {
+	t.Parallel()
+	for demote, want := range map[bool]string{true: "READONLY", false: "OK"} {
+		nodes, leader := startRedisGroup(t, 1, 0)
+		old, promoted := nodes[0], nodes[1]
+		_, port, _ := strings.Cut(promoted("INFO server"), "tcp_port:")
+		port = strings.Fields(port)[0]
+
+		poll(t, old, "CLIENT PAUSE 15000 WRITE", "OK")
+		waiting := make(chan string, 1)
+		go func() { waiting <- old(acquire(1)) }()
+		poll(t, leader, strings.Join(plannedfailover.Command(), " "), "OK")
+		poll(t, leader, "INFO sentinel", "address=127.0.0.1:"+port)
+		if demote {
+			poll(t, old, "REPLICAOF 127.0.0.1 "+port, "OK")
+		}
+		poll(t, old, "CLIENT UNPAUSE", "OK")
+
+		if got := testenv.Receive(t, waiting); !strings.HasPrefix(got, want) {
+			t.Errorf("with REPLICAOF %t, the old primary replies %q, want %s", demote, got, want)
+		}
+		if earlier, next := promoted("GET lock:0"), promoted(acquire(1)); earlier != "x" || next != "OK" {
+			t.Errorf("the new primary has %q as the earlier lock, and replies %q to the next", earlier, next)
+		}
 	}
 }
 
