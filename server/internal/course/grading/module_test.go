@@ -26,6 +26,8 @@ var moduleSubmissions = []submission{
 	right("a renewal every third of the TTL, which aborts on an error", "ttl / 4", "ttl / 3", moduleRenew, "renew().catch(abort)"),
 	stored("module-class-with-loop", 0, "", ""),
 	stored("module-released-draft", 0, "", ""),
+	right("ioredis", moduleForIORedis()...),
+	wrong("ioredis without a deadline", 13, "", "both in the critical section", moduleForIORedis(moduleExpiry, "{}")...),
 
 	wrong("no renewal", 1, "redis.eval", "", "ttl / 4", "ttl * 4"),
 	wrong("no waiting", 1, "", "did not try again", "wait = 60_000", "wait = 0"),
@@ -76,6 +78,19 @@ var moduleSubmissions = []submission{
 	wrong("a fixed interval", 16, "ACQUIRE", "nothing renewed it", "ttl / 4", "1000"),
 	wrong("waiting forever", 16, "", "did not throw", moduleBusy, "{}"),
 	wrong("giving up in silence", 16, "", "did not throw", moduleBusy, "return"),
+
+	wrong("a reply that schedules the next renewal", 9, "", "kept sending", "setInterval(() => {", "setTimeout(function tick() {",
+		moduleRenew, moduleRenew+".then(() => { if (!lost.signal.aborted) watchdog = setTimeout(tick, ttl / 4); })"),
+	wrong("a release that needs the task's promise", 9, "", "inside try", "    await "+moduleRelease+";\n", "", moduleTask, moduleTask+".finally(() => "+moduleRelease+")"),
+	wrong("a deadline on the wall clock", 13, "", "can jump", moduleExpiry, "{ const end = Date.now() + left; expiry = setInterval(() => Date.now() >= end && abort(), 25); }"),
+}
+
+// moduleForIORedis adds the edits that port the sample solution to ioredis.
+func moduleForIORedis(edits ...string) []string {
+	for _, script := range []string{"ACQUIRE", "RENEW", "RELEASE"} {
+		edits = append(edits, script+", args)", script+", 2, ...keys, ...args.arguments)")
+	}
+	return append(edits, moduleStart, "import Redis from \"ioredis\";\n"+moduleStart)
 }
 
 func testModuleFile(t *testing.T, grader *grading.Grader, play grading.Player, x *lesson.Exercise) {

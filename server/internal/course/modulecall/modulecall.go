@@ -1,6 +1,7 @@
 // Package modulecall joins the module that a learner writes in an exercise with the code by which
 // a check calls it. The module is the part of a file above the line "// End of NAME.mjs", which is
-// also what the learner downloads. The lines below it cannot change a grade.
+// also what the learner downloads. The lines below it never run, though an import of ioredis there
+// still selects that client library.
 package modulecall
 
 import (
@@ -41,10 +42,10 @@ func Standalone(source string) bool {
 // comments, so that a replay's link still holds the learner's file. A nil c changes nothing.
 func (c *Caller) Attach(source string) string {
 	module, rest := Split(source)
-	if c == nil || rest == c.Source {
+	if c == nil || rest == c.sourceFor(source) {
 		return source
 	}
-	return module + strings.ReplaceAll(rest, "\n", "\n//") + separator + c.Source
+	return module + strings.ReplaceAll(rest, "\n", "\n//") + separator + c.sourceFor(source)
 }
 
 // Detach reverses [Caller.Attach]. It returns any other program as it is.

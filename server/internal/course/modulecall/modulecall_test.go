@@ -22,3 +22,17 @@ func TestAttachKeepsTheLearnersFile(t *testing.T) {
 		}
 	}
 }
+
+func TestCallerUsesTheLearnersLibrary(t *testing.T) {
+	c := &Caller{Source: `const { createClient } = await import("redis"); createClient();`}
+	for source, want := range map[string]string{
+		`import Redis from "ioredis";`:                       "new Redis();",
+		`/** @param {import('ioredis').Redis} redis */`:      "new Redis();",
+		"// End of lock.mjs\nimport Redis from \"ioredis\";": "new Redis();",
+		`// import Redis from "ioredis";`:                    "createClient();",
+	} {
+		if program := c.Attach(source); !strings.HasSuffix(program, want) || Detach(program) != source {
+			t.Errorf("Attach(%q) = %q, want it to end in %q", source, program, want)
+		}
+	}
+}

@@ -18,8 +18,35 @@ import { withLock } from "../solution.mjs";
   });
   await Promise.all(others);
   if (job.id === "A") {
-    // Redis falls silent at 12 s, under two calls. Other checks judge a lock that aborts neither.
-    await job.sleep(11_500 - performance.now());
+    // A task ends while a renewal awaits its reply.
+    let onCommand = () => {};
+    const watched = new Proxy(redis, {
+      get(client, name) {
+        const member = Reflect.get(client, name);
+        if (typeof member !== "function") return member;
+        return (/** @type {unknown[]} */ ...args) => {
+          onCommand();
+          return member.apply(client, args);
+        };
+      },
+    });
+    await withLock(watched, "other", () => new Promise((resolve) => {
+      onCommand = () => resolve(null);
+      setTimeout(onCommand, 3000);
+    }));
+    await job.sleep(100); // the release need not be awaited
+    let lateCommands = 0;
+    onCommand = () => { lateCommands++; };
+    await job.sleep(3000);
+    if (lateCommands > 0) throw new Error("renewal restarted");
+
+    // A task throws before it returns a promise.
+    await withLock(watched, "other", () => { throw new Error("the task failed"); }).catch(() => {});
+    const overdue = setTimeout(() => { throw new Error("cleanup skipped"); }, 2500);
+    await withLock(watched, "other", async () => clearTimeout(overdue));
+
+    // Redis falls silent at 18 s, under two calls. Other checks judge a lock that aborts neither.
+    await job.sleep(17_500 - performance.now());
     let aborted = 0;
     for (const name of ["report", "other"]) {
       withLock(redis, name, async ({ signal }) => {
