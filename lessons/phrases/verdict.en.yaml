@@ -75,7 +75,7 @@ verdict.label.stuck: "delayed {for}"
 verdict.label.stuck.behind: "waited {for}"
 verdict.label.stuck.forever: "blocked forever"
 verdict.label.stuck.open: "still blocked after {for}"
-verdict.label.stuck.gave-up: "gave up after {for}"
+verdict.label.stuck.gave-up: "gave up at {t}"
 verdict.label.retried: "ok, delayed {for}"
 
 verdict.mutual-exclusion: "two clients were in the critical section."

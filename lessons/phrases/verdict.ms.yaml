@@ -75,7 +75,7 @@ verdict.label.stuck: "tertangguh {for}"
 verdict.label.stuck.behind: "menunggu {for}"
 verdict.label.stuck.forever: "tersekat selama-lamanya"
 verdict.label.stuck.open: "masih tersekat selepas {for}"
-verdict.label.stuck.gave-up: "berhenti mencuba selepas {for}"
+verdict.label.stuck.gave-up: "berhenti mencuba pada {t}"
 verdict.label.retried: "ok, tertangguh {for}"
 
 verdict.mutual-exclusion: "dua klien berada dalam bahagian kritikal."

@@ -75,7 +75,7 @@ verdict.label.stuck: "延误 {for}"
 verdict.label.stuck.behind: "等待 {for}"
 verdict.label.stuck.forever: "永久阻塞"
 verdict.label.stuck.open: "{for} 后仍被阻塞"
-verdict.label.stuck.gave-up: "{for} 后放弃"
+verdict.label.stuck.gave-up: "在 {t} 放弃"
 verdict.label.retried: "正常，延误 {for}"
 
 verdict.mutual-exclusion: "两个客户端同时处于临界区。"

@@ -37,7 +37,7 @@ verdict.nobody-ran: "So nobody ran the job."
 
 # A long wait in a run with a worse outcome.
 verdict.also.stuck: "{who} was also delayed {for}."
-verdict.also.stuck.behind: "{who} also waited {for}."
+verdict.also.stuck.behind: "{who} also waited {for} while {with} made no progress."
 verdict.also.stuck.forever: "{who} is also blocked forever."
 verdict.also.stuck.open: "{who} was still blocked after {for}."
 verdict.also.stuck.gave-up: "{who} was also locked out for {for} and gave up."

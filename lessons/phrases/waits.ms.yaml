@@ -37,7 +37,7 @@ verdict.nobody-ran: "Akibatnya, tiada klien menjalankan tugas itu."
 
 # A long wait in a run with a worse outcome.
 verdict.also.stuck: "{who} juga tertangguh {for}."
-verdict.also.stuck.behind: "{who} juga menunggu {for}."
+verdict.also.stuck.behind: "{who} juga menunggu {for} semasa kerja {with} terhenti."
 verdict.also.stuck.forever: "{who} juga tersekat selama-lamanya."
 verdict.also.stuck.open: "{who} masih tersekat selepas {for}."
 verdict.also.stuck.gave-up: "{who} juga tersekat selama {for} lalu berhenti mencuba."

@@ -37,7 +37,7 @@ verdict.nobody-ran: "结果没有客户端执行这个任务。"
 
 # A long wait in a run with a worse outcome.
 verdict.also.stuck: "此外，{who} 被延误 {for}。"
-verdict.also.stuck.behind: "此外，{who} 等待了 {for}。"
+verdict.also.stuck.behind: "此外，{with} 停滞期间，{who} 等待了 {for}。"
 verdict.also.stuck.forever: "此外，{who} 被永久阻塞。"
 verdict.also.stuck.open: "{who} 在 {for} 后仍被阻塞。"
 verdict.also.stuck.gave-up: "此外，{who} 等待 {for} 后放弃。"

@@ -23,7 +23,7 @@ func Label(c phrase.Catalog, outcome string, why *because.Why) string {
 	case outcome == trace.VerdictBroken && len(why.Events) > 0 && slices.Contains(trace.TrafficRules, why.Events[0].Rule):
 		return c.Say(words.Form(c, "verdict.label."+why.Events[0].Rule, "."+why.Events[0].Why))
 	case outcome == trace.VerdictStuck:
-		return c.Say("verdict.label."+stuckName(why), "for", words.Rounded(c, why.Wait.Duration()))
+		return c.Say("verdict.label."+stuckName(why), "for", words.Rounded(c, why.Wait.Duration()), "t", words.RoundedTime(c, why.Wait.To))
 	case outcome == trace.VerdictOK && why.Delay.Who != "":
 		return c.Say("verdict.label.retried", "for", words.Rounded(c, why.Delay.Duration()))
 	}

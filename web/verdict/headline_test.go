@@ -32,7 +32,7 @@ func TestHeadlinesLeadWithTheData(t *testing.T) {
 		{"failover", "broken", "stock-7 was oversold (sold 2 of 1).", "n2 was promoted"},
 		{"first-lock clients.A.work.write_at=1.5s", "broken", "invoice-42 was charged twice.", "before committing"},
 		{"holder-crash", "delayed 8.3 s", "The data is intact, but B was delayed 8.3 s.", "until 10 s"},
-		{"holder-crash lock.ttl=24h lock.retries=0", "gave up after 3 ms", "Nothing was written, and B was locked out and gave up.", "until 24 h"},
+		{"holder-crash lock.ttl=24h lock.retries=0", "gave up at 2 s", "Nothing was written, and B was locked out and gave up.", "until 24 h"},
 		{"setnx-forever", "blocked forever", "Nothing was written, and B is blocked forever.", "never expires"},
 		{"lost-reply", "ok, delayed 358 ms", "invoice-42 was charged exactly once.", "Retrying cost A 358 ms"},
 		{"paused-redlock clients.B.start=48h", "incomplete", "The run stopped before the outcome was known.", "48 virtual hours"},

@@ -295,7 +295,7 @@ func (x *explainer) addLongWait() {
 	if !ok {
 		return
 	}
-	x.say("verdict.also."+stuckName(&w), "who", w.Wait.Who, "for", words.Rounded(x.phrases, w.Wait.Duration()))
+	x.say("verdict.also."+stuckName(&w), "who", w.Wait.Who, "with", w.Inside, "for", words.Rounded(x.phrases, w.Wait.Duration()))
 	if w.Forever {
 		x.mentioned = append(x.mentioned, x.firstViolation(trace.RuleDeadlock))
 	}

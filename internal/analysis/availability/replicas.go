@@ -1,6 +1,7 @@
 package availability
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -42,17 +43,23 @@ func (t Timeline) MissingReplicas(events []*trace.Event, primary trace.NodeID, e
 }
 
 // unsyncedSince returns the restart or promotion after which a primary has had no acknowledgment from
-// a replica until e, or nil.
+// a replica until e, or nil. The primary's restart does not count if the replica had yet to follow it.
 func unsyncedSince(events []*trace.Event, primary, replica trace.NodeID, e *trace.Event) *trace.Event {
+	var restart *trace.Event // the primary's latest
 	for _, past := range slices.Backward(events) {
+		restarts := past.Kind == trace.Heal && past.What == trace.WhatRestart && past.Why == ""
 		switch who := trace.NodeID(past.Who); {
 		case past.Seq >= e.Seq:
-		case past.Kind == trace.Send && past.From == string(replica) && past.To == string(primary) && past.OK && 0 < past.Arrive && past.Arrive <= e.T:
-			return nil
-		case past.Kind == trace.Promote && past.Node == primary,
-			past.Kind == trace.Heal && past.What == trace.WhatRestart && past.Why == "" && (who == replica || who == primary):
+		case past.Kind == trace.Send && past.From == string(replica) && past.To == string(primary) && past.OK && 0 < past.Arrive && past.Arrive <= e.T,
+			past.Kind == trace.Demote && past.Node == replica && restart != nil:
+			return restart
+		case past.Kind == trace.Promote && past.Node == primary:
 			return past
+		case restarts && who == replica:
+			return cmp.Or(restart, past)
+		case restarts && who == primary:
+			restart = cmp.Or(restart, past)
 		}
 	}
-	return nil
+	return restart
 }

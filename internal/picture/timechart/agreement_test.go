@@ -85,6 +85,42 @@ func TestAccountsOfRunsWithSeveralFaults(t *testing.T) {
 	}
 }
 
+func TestAccountsOfOneInvoice(t *testing.T) {
+	const wait = "lock.kind=token; lock.wait={replicas: 1, timeout: 500ms}; cluster={replicated: {replicas: 1}}; "
+	for _, c := range []struct{ name, settings, faults, want, omit string }{
+		{
+			"renewals on a minority, and a write after the answer", "lock.ttl=4s; lock.watchdog=1s; cluster.persistence=always; ",
+			"{at: 1.5s, crash: {node: n1, restart: 1s}}, {at: 2.2s, partition: {cut: [[A], [n2, n3, n4]]}}, {at: 3s, crash: {node: n5}}",
+			`At 1 s: A renews.*charged once`, `At [3-5][.\d]* s: A renews|unpaid`,
+		},
+		{
+			"a wait that begins before the holder pauses", "lock.ttl=6s; lock.stop_at_validity=false; fencing=on; ", "{at: 4s, pause: {client: A, for: 8s}}",
+			`B also waited 2[.\d]* s while A made no progress.*From 3 s to 6[.\d]* s: B: waits`, `waited [.\d]* s\.`,
+		},
+		{"a wait that begins while the holder works", wait, "{at: 500ms, crash: {node: n1}}", `gave up at 2\d[.\d]* s`, `gave up after`},
+		{
+			"a restart before the old primary is demoted", wait,
+			"{at: 1s, command: {node: s1, args: [SENTINEL, FAILOVER, mymaster]}}, {at: 2.5s, crash: {node: n2, restart: 300ms}}",
+			`n1 had not yet become its replica`, `After the restart`,
+		},
+	} {
+		r := run.Run{Scenario: "redlock"}
+		const common = "resources={invoice: {kind: ledger}}; lock={kind: redlock, retries: 24, retry_delay: 500ms}; " +
+			"clients=[{id: A, work: {on: invoice, takes: 8s}}, {id: B, start: 3s, work: {on: invoice, takes: 2s}}]; "
+		for setting := range strings.SplitSeq(common+c.settings+"faults=["+c.faults+"]", "; ") {
+			name, value, _ := strings.Cut(setting, "=")
+			r.Params = append(r.Params, run.Param{Name: name, Value: value})
+		}
+		events := because.Pointers(must(playUntil(&r, 0)))
+		cause, _, story := checkAccounts(t, c.name, events, map[string]int{})
+		why := because.Of(events)
+		page := verdict.Label(english(), events[len(events)-1].Verdict, &why) + " | " + cause + " | " + story
+		if !regexp.MustCompile(c.want).MatchString(page) || regexp.MustCompile(c.omit).MatchString(page) {
+			t.Errorf("%s: %s", c.name, page)
+		}
+	}
+}
+
 // checkAccounts compares what the verdict and the answer say about a run with what its stories draw. It
 // counts how often each property has applied, and returns the three texts.
 func checkAccounts(t *testing.T, name string, events []*trace.Event, checked map[string]int) (cause, answer, story string) {

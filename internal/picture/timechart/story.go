@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/history"
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/wire"
@@ -88,7 +89,22 @@ func VerdictStory(say phrase.Catalog, r Run, decided trace.Time) *Story {
 		}
 		r.Answer.Seq = min(r.Answer.Seq, len(r.eventsUntil(max(decided, firstOrders)))-1)
 	}
-	return &Story{Words: say, Runs: []Run{r}, Recent: len(faults) > 0 && faults[0].T > firstOrders}
+	s := &Story{Words: say, Runs: []Run{r}, Recent: len(faults) > 0 && faults[0].T > firstOrders}
+	if !shop.Is(r.Events[0]) { // the shop's title is a running total, but any other must match the verdict
+		s.through = firstWritesEnd(r.Events)
+	}
+	return s
+}
+
+// firstWritesEnd returns the time by which every client that ever writes has done so once.
+func firstWritesEnd(events []*trace.Event) (end trace.Time) {
+	written := map[string]bool{}
+	for _, e := range events {
+		if e.Kind == trace.Write && !written[e.Who] {
+			written[e.Who], end = true, e.T
+		}
+	}
+	return end
 }
 
 // FirstOrdersEnd returns the time by which every client has written, or has left the critical

@@ -208,12 +208,27 @@ func (p *storyPanel) addHold(t *tenure) {
 		return
 	}
 	for _, f := range t.key.TTLs {
-		if f.Purpose == trace.ToExtend && t.from <= f.T && f.T < t.to {
+		if f.Purpose == trace.ToExtend && t.from <= f.T && f.T < t.to && (!lock.UsesQuorum() || p.nodesRenewed(f) > len(lock.Nodes)/2) {
 			p.addMark(lockRow, nobody, f.T, flagMark, "")
 			c := p.addCause(f.T, plain, remark, p.say("story.renews"))
 			c.who, c.described = who, p.say("story.renews.described", "who", t.key.Owner)
 		}
 	}
+}
+
+// nodesRenewed returns how many nodes accepted the renewal of which f is a part.
+func (p *storyPanel) nodesRenewed(f *history.Effect) int {
+	renewal, _ := trace.ParseMsg(f.Msg)
+	nodes := map[trace.NodeID]bool{}
+	for _, other := range p.h.Effects {
+		if other.Purpose != trace.ToExtend || !other.OK || other.Who != f.Who {
+			continue
+		}
+		if m, _ := trace.ParseMsg(other.Msg); m.Activity == renewal.Activity && m.Attempt == renewal.Attempt {
+			nodes[other.Node] = true
+		}
+	}
+	return len(nodes)
 }
 
 // addUnheldKey draws a key that keeps others out although nobody holds the lock.
