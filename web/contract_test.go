@@ -113,6 +113,6 @@ func TestCommandsAreDeclared(t *testing.T) {
 	}
 	markup := readSources(t, "templates/*.html", "../server/lesson/*.html", "../server/lesson/*.go", "../server/site/*.go",
 		"../server/internal/evidence/*.go", "../wasm/*/*.go", "static/*/*.js", "style/*.css")
-	markup.names(t, `data-do="?([a-z-]+)`).mustBeIn(t, declared, "Command in "+figureTypes)
+	markup.names(t, `data-do="?([\w-]+)`).mustBeIn(t, declared, "Command in "+figureTypes)
 	markup.names(t, `\.Tool `+quoted).mustBeIn(t, declared, "Command in "+figureTypes)
 }
