@@ -19,8 +19,7 @@ type rule struct {
 // matches it, and always runs if none does.
 var rules = []rule{
 	{name: "the releases' data", tests: "server/cli/released_*"},
-	{name: "the samples' documented limits", tests: "lessons/code/fault_expected_test.go"},
-	{name: "the samples", tag: "samples", tests: "lessons/code", inputs: "lessons/code " + sharedBySamples},
+	{name: "the samples", tag: "samples", tests: "lessons/code", inputs: "lessons/code lessons/*.md lessons/pages " + sharedBySamples},
 	{
 		name: "other languages", tag: "languages", tests: "*",
 		inputs: checker + ` server/internal/sandbox server/respio server/cli/sandbox* server/cli/new*

@@ -27,11 +27,11 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 	)
 	always := []string{
 		"server/cli ^TestReleasedData$", "server/cli ^TestReleased51bacd7Processes$", "server/cli ^TestServersOnRedis$",
-		"server/demo ^TestFailover$", "web/browsertest ^TestFirefoxSmoke$", "lessons/code ^TestExpectedFailuresAreDocumented$",
+		"server/demo ^TestFailover$", "web/browsertest ^TestFirefoxSmoke$",
 	}
 	for changed, want := range map[string][]string{
 		"server/site/rounds.go":                                    nil,
-		"lessons/fencing.en.md":                                    {exercises},
+		"lessons/fencing.en.md":                                    {samples, exercises},
 		"lessons/code/run-once/once.mjs":                           {samples, runOnce, exercises, checks},
 		"lessons/code/testdata/callers/run-once/once.shutdown.mjs": {samples, runOnce, exercises, checks},
 		"lessons/code/the-first-lock/FirstLock.java":               {samples, java, exercises, checks},
