@@ -57,7 +57,8 @@ async function loadFields(signal) {
   if ("error" in reply) {
     const blamed = reply.field && (names.includes(reply.field) ? reply.field : names.at(-1));
     if (!blamed) return reply.error;
-    drawProblem(blamed, reply.error);
+    const kept = find(`input[name=${blamed}]`, panel) && lock.fields.find(({ name }) => name === blamed);
+    drawProblem(blamed, kept ? `${reply.error} ${panel.dataset.kept?.replace("#", kept.text)}` : reply.error);
     delete changes[blamed];
     return loadFields(signal);
   }
