@@ -19,6 +19,9 @@ type Player func(r *run.Run, read func([]trace.Event)) error
 // maxSteps limits the events and heartbeats of all the runs of one panel.
 const maxSteps = 6_000_000
 
+// usualRuns is about how many runs the rows and remedies of a lock with Sentinel take.
+const usualRuns = 32
+
 // A budget plays the runs of one panel. After an error, or beyond [maxSteps], every run is incomplete.
 type budget struct {
 	player Player
@@ -151,6 +154,11 @@ func (d *duel) heartbeats(end trace.Time) int {
 		return 0
 	}
 	return min(int(trace.Duration(end)/interval)*len(d.config.Nodes)*len(d.config.Nodes), world.MaxWork)
+}
+
+// affordable reports whether the rows are likely to fit the budget. Most runs last for both clients' work.
+func (d *duel) affordable() bool {
+	return usualRuns*d.heartbeats(trace.Time(d.holder.Job.Takes+d.rival.Job.Takes)) <= maxSteps
 }
 
 // slack is the allowance for the varying latency of a client's messages.

@@ -85,6 +85,9 @@ type Row struct {
 
 func (r *Row) intact() bool { return r.State == Fenced || r.State == Survived }
 
+// refusesSetup reports whether the row says that the whole setup is too long to simulate.
+func (r *Row) refusesSetup() bool { return r.Fault == NoFault && r.Reason == reasonLimit }
+
 // Rows finds out what breaks the lock. It returns only the player's errors.
 func (s *Setup) Rows(player Player) ([]Row, error) {
 	if s.config == nil {
@@ -105,6 +108,9 @@ func (d *duel) rows() (rows []Row) {
 	calm := d.row(NoFault)
 	if calm.State == Breaks || !d.canAttack() {
 		return []Row{calm}
+	}
+	if !d.affordable() {
+		return []Row{{Fault: NoFault, State: Unchecked, Reason: reasonLimit}}
 	}
 	for _, fault := range faults {
 		if row := d.row(fault); row.State != Unchecked || d.covered() {

@@ -141,3 +141,37 @@ func TestNothingSurvivesWithoutEvidence(t *testing.T) {
 		}
 	}
 }
+
+func TestACostlySetupIsRefusedEarly(t *testing.T) {
+	f, say := newFixture(t), coursetest.Phrases(t, "en")
+	for _, typed := range []string{"ttl=30 work=1h watchdog=on", "ttl=10 work=1h watchdog=on", "ttl=1h work=50min"} {
+		s := f.setup(typed)
+		f.played = 0
+		rows := f.rows(s)
+		said, assumed := s.Describe(say, &rows[0]), s.Assumptions(say, rows)
+		if f.played > 2 || len(rows) != 1 || said.Title != "Too long to simulate" || strings.Contains(assumed, "tried") {
+			t.Errorf("%s: got %+v and %q after %d runs", typed, said, assumed, f.played)
+		}
+	}
+	for _, typed := range []string{"ttl=30 work=40min watchdog=on", "ttl=1h", "setup=single ttl=30 work=1h watchdog=on"} {
+		if !newDuel(f.setup(typed), &budget{player: f.play}).affordable() {
+			t.Errorf("%s is refused", typed)
+		}
+	}
+}
+
+func TestAssumptionsOfFencingAndRenewal(t *testing.T) {
+	f, say := newFixture(t), coursetest.Phrases(t, "en")
+	for typed, ending := range map[string]string{
+		"setup=single":             "no persistence.",
+		"fencing=on":               "tokens from the database.",
+		"scenario=numbered-writer": "tokens from a Redis counter.",
+		"watchdog=on":              "no abort if renewal fails.",
+
+		"ttl=30 watchdog=on lock.stop_at_validity=true": "renewal every 10 s.",
+	} {
+		if got := plain(f.setup(typed).Assumptions(say, nil)); !strings.HasSuffix(got, ending) {
+			t.Errorf("%s: got %q, want it to end with %q", typed, got, ending)
+		}
+	}
+}

@@ -19,6 +19,9 @@ type Text struct {
 
 // Describe words one of the setup's rows.
 func (s *Setup) Describe(say phrase.Catalog, row *Row) Text {
+	if row.refusesSetup() {
+		return Text{Title: say.Say("rows.unchecked.limit"), Result: say.Say("rows.unchecked"), Note: say.Say("rows.note.shorten")}
+	}
 	title := "rows.title." + string(row.Fault)
 	if !s.usesRedis() {
 		title = words.Form(say, title, ".server")
@@ -87,6 +90,12 @@ func (s *Setup) resultKey(row *Row) string {
 // checksTokens reports whether the guard is fencing. A payment provider has its own guard even then.
 func (s *Setup) checksTokens() bool { return s.fenced() && s.first().Job.Kind != "provider" }
 
+// tokenIssuer names the source of the fencing tokens, as part of the key of a phrase.
+func (s *Setup) tokenIssuer() string {
+	source := s.first().Lock.Fence
+	return either(source == lock.FromRedis || source == lock.FromScript, trace.FenceRedis, string(source))
+}
+
 func (s *Setup) noteKey(row *Row) string {
 	switch {
 	case row.State == Unchecked:
@@ -124,8 +133,7 @@ func (s *Setup) detailKeys(row *Row) (keys []string) {
 	add(row.Fault == Slow && row.State == Breaks && s.expires() && !row.Inexact, "whole-work")
 	add(row.Fault == Split && !lockFailed && s.expires(), "no-release")
 	if lockFailed && s.checksTokens() {
-		fromRedis := o.Fence == lock.FromRedis || o.Fence == lock.FromScript
-		keys = append(keys, "tokens."+either(fromRedis, trace.FenceRedis, string(o.Fence)), either(o.FenceOnRead, "reads", "writes-only"))
+		keys = append(keys, "tokens."+s.tokenIssuer(), either(o.FenceOnRead, "reads", "writes-only"))
 	}
 	return keys
 }
@@ -143,10 +151,18 @@ func (s *Setup) Assumptions(say phrase.Catalog, rows []Row) string {
 	}
 	if interval := s.first().Lock.Watchdog; interval > 0 {
 		parts = append(parts, say.Say("rows.assumes.renewal", "value", words.Rounded(say, interval)))
+		if !s.first().Lock.StopAtValidity {
+			parts = append(parts, say.Say("rows.assumes.keeps-working"))
+		}
+	}
+	if s.checksTokens() {
+		parts = append(parts, say.Say("rows.assumes.tokens."+s.tokenIssuer()))
 	}
 	text := say.Say("rows.no-proof")
 	if len(rows) == 0 || len(rows) < len(faults) && rows[0].Fault != NoFault {
 		text = say.Say("rows.partial")
+	} else if rows[0].refusesSetup() {
+		text = ""
 	}
 	if len(parts) > 0 {
 		text = then(say, text, say.Say("rows.assumes", "list", words.List(say, parts)))
