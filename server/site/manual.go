@@ -20,7 +20,8 @@ type manualPages struct {
 type manualView struct {
 	*view
 	Topic  manual.Page
-	Topics []manual.Page
+	Index  manual.Page
+	Titles map[string]string // by slug
 }
 
 func (m *manualPages) register(mux *http.ServeMux) error {
@@ -51,13 +52,17 @@ func (m *manualPages) render() (map[string]*page, error) {
 	if err != nil {
 		return nil, err
 	}
+	titles := make(map[string]string)
+	for _, topic := range topics {
+		titles[topic.Slug] = topic.Title
+	}
 	pages := make(map[string]*page)
 	for _, topic := range topics {
 		// The manual is not translated, so the language links lead to the home page.
 		v := m.layout.view("en", "")
 		v.Title, v.Main, v.Canonical = topic.Title+" · Lockstep", "manual", "docs/"+topic.Slug
 		var html bytes.Buffer
-		if err := t.ExecuteTemplate(&html, "layout", manualView{v, topic, topics}); err != nil {
+		if err := t.ExecuteTemplate(&html, "layout", manualView{v, topic, topics[0], titles}); err != nil {
 			return nil, err
 		}
 		pages[topic.Slug] = newPage(html.Bytes(), v.Lang)

@@ -1,8 +1,11 @@
 package site
 
 import (
+	"io/fs"
 	"strings"
 	"testing"
+
+	"lockstep/docs"
 )
 
 func TestManualIsServed(t *testing.T) {
@@ -38,5 +41,17 @@ func TestReleasedManualPagesRemain(t *testing.T) {
 		if got := get(s, "/docs/"+name).Code; got != 200 {
 			t.Errorf("/docs/%s was released, and now has status %d", name, got)
 		}
+	}
+}
+
+func TestManualSidebarHasTheGroupsOfTheIndex(t *testing.T) {
+	s, _ := newSite(t)
+	sidebar, _ := between(get(s, "/docs/cli").Body.String(), `<nav aria-label="Manual">`, "</nav>")
+	if first, _ := between(sidebar, "<h2>", "</a>"); !strings.HasPrefix(first, "<h2>Guides") || !strings.HasSuffix(first, "Teach a class") {
+		t.Errorf("the first group starts with %q", first)
+	}
+	files, _ := fs.Glob(docs.FS, "*.md")
+	if n := strings.Count(sidebar, "<a "); n != len(files) {
+		t.Errorf("%d links for %d pages: %s", n, len(files), sidebar)
 	}
 }

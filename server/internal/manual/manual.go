@@ -33,6 +33,8 @@ var Merged = map[string]string{
 
 // formerAnchors lists, by page and heading, the released anchors whose subject that heading now covers.
 var formerAnchors = map[string]map[string][]string{
+	"check":   {"the-check-command": {"checking-a-lock"}},
+	"hosting": {"server-reference": {"hosting"}},
 	"teach-a-class": {
 		"start":            {"1-start-a-server"},
 		"give-the-talk":    {"3-open-a-room", "4-present-the-lesson", "4-present-the-overview", "6-continue-with-redlock"},
@@ -44,9 +46,24 @@ var formerAnchors = map[string]map[string][]string{
 
 // Page is one rendered topic.
 type Page struct {
-	Slug  string // path below /docs/; empty for the index
+	Slug   string // path below /docs/; empty for the index
+	Title  string
+	HTML   template.HTML
+	Groups []Group // its lists of other pages
+}
+
+// Group is the pages that are listed under one heading.
+type Group struct {
 	Title string
-	HTML  template.HTML
+	Slugs []string
+}
+
+func (p *Page) list(heading, slug string) {
+	if n := len(p.Groups); n == 0 || p.Groups[n-1].Title != heading {
+		p.Groups = append(p.Groups, Group{Title: heading})
+	}
+	last := &p.Groups[len(p.Groups)-1]
+	last.Slugs = append(last.Slugs, slug)
 }
 
 // Load renders the index and every page reachable from it, in order of first mention.
@@ -109,14 +126,15 @@ func render(source []byte) (page Page, links []string, err error) {
 		goldmark.WithParserOptions(parser.WithAutoHeadingID()),
 	)
 	doc := markdown.Parser().Parse(text.NewReader(source))
+	var heading string
 	err = ast.Walk(doc, func(node ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering {
 			return ast.WalkContinue, nil
 		}
 		switch node := node.(type) {
 		case *ast.Heading:
-			if node.Level == 1 {
-				page.Title = string(node.Lines().Value(source))
+			if heading = string(node.Lines().Value(source)); node.Level == 1 {
+				page.Title = heading
 			}
 		case *ast.Link:
 			target, err := url.Parse(string(node.Destination))
@@ -125,6 +143,10 @@ func render(source []byte) (page Page, links []string, err error) {
 			}
 			if target.Host == "" && strings.HasSuffix(target.Path, ".md") {
 				links = append(links, target.Path)
+				startsItem := node.PreviousSibling() == nil && node.Parent().Parent().Kind() == ast.KindListItem
+				if startsItem {
+					page.list(heading, slug(target.Path))
+				}
 				target.Path = "./" + slug(target.Path)
 				node.Destination = []byte(target.String())
 			}
