@@ -57,10 +57,10 @@ func (p *librariesPage) render() (translatedPages, error) {
 			v.Libraries.Workarounds = played(p.log, l)
 		}
 		for _, r := range results {
-			v.Libraries.Packages = append(v.Libraries.Packages, b.checkedPackage(r, p.course))
+			v.Libraries.Packages = append(v.Libraries.Packages, v.Libraries.withGuide(b.checkedPackage(r, p.course), p.course, v.Lang))
 		}
 		for _, r := range librarycheck.RecordedResults() {
-			v.Libraries.Recorded = append(v.Libraries.Recorded, recordedPackage(v.phrases, r))
+			v.Libraries.Recorded = append(v.Libraries.Recorded, v.Libraries.withGuide(recordedPackage(v.phrases, r), p.course, v.Lang))
 		}
 	})
 	return translatedPages{pages, complete && final}, err

@@ -24,6 +24,8 @@ type packageView struct {
 	Badge                  badge
 	Lines                  []string // the program's source lines
 	Editable               bool
+	Profile                *libraryRow    // its defaults and pitfalls; nil if it has no profile
+	Lesson                 *lesson.Lesson // nil if the course lacks it
 
 	Summary    string // the report's summary, or why there is no report
 	Findings   []findingView

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/lessons"
 	"lockstep/server/internal/checking/librarycheck"
 	"lockstep/web/phrase"
 )
@@ -42,6 +43,23 @@ func TestLibrariesShowRecordedResults(t *testing.T) {
 			if passed := strings.Count(section, "<li>"); passed != len(r.Passed) || strings.Contains(section, "site.libraries") {
 				t.Errorf("%s: %s lists %d passed requirements, want %d, or lacks a phrase", lang, r.ID, passed, len(r.Passed))
 			}
+		}
+	}
+}
+
+func TestEveryLibraryLeadsToItsGuide(t *testing.T) {
+	s, _ := newSite(t)
+	body := get(s, "/en/libraries").Body.String()
+	if n := strings.Count(body, `class="library-check"`); n != len(libraryGuides) {
+		t.Errorf("%d libraries have %d guides", n, len(libraryGuides))
+	}
+	for id, guide := range libraryGuides {
+		if _, err := lessons.FS.ReadFile(guide.lesson + ".en.md"); err != nil {
+			t.Errorf("%s: %v", id, err)
+		}
+		section, _ := between(body, `id="check-`+id+`"`, "</section>")
+		if linked := strings.Contains(section, `href="#library-`+guide.profile+`"`); section == "" || linked != (guide.profile != "") {
+			t.Errorf("%s: want a link to the profile %q in %s", id, guide.profile, section)
 		}
 	}
 }
