@@ -55,7 +55,7 @@ func (x *Index) Search(lang string, r Request) Answer {
 		return Answer{Title: say.Say("ask.search.section"), Hits: x.hits(lang, []string{current}, query, r), Nearest: true}
 	case len(hits) == 0:
 		return Answer{Title: say.Say("ask.search.none"), Note: say.Say("ask.search.none.advice")}
-	case nearest || x.inPassing(query):
+	case nearest || main || x.inPassing(query):
 		return Answer{Title: say.Say("ask.search.nearest"), Note: say.Say("ask.search.none.advice"), Hits: hits, Nearest: true}
 	}
 	answer := Answer{Title: say.Say("ask.search.found", "n", strconv.Itoa(len(hits))), Hits: hits}

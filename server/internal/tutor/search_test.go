@@ -63,9 +63,9 @@ func TestSearchOfOwnLessons(t *testing.T) {
 		{"en", "zebra", "batch/first", "two zebras", "Not quoted"},
 		{"en", "giraffe", "batch/first", "Not quoted", "giraffes"},
 		{"en", "giraffe", "batch/second", "Three giraffes", "Not quoted"},
-		{"en", "walrus", "", "does not cover", "appears"},
-		{"en", "penguin", "", "does not cover", "A penguin"},
-		{"en", "albatross", "", "does not cover", "An albatross"},
+		{"en", "walrus", "", "No section answers", "appears"},
+		{"en", "penguin", "", "No section answers", "A penguin"},
+		{"en", "albatross", "", "No section answers", "An albatross"},
 	} {
 		got := fmt.Sprint(index.Search(c.lang, Request{Question: c.question, Lesson: "batch", Answered: []string{c.answered}}))
 		if !strings.Contains(got, c.want) || strings.Contains(got, c.absent) {
@@ -195,12 +195,25 @@ func TestNearestSectionsInsteadOfNothing(t *testing.T) {
 func TestUntaughtSubjects(t *testing.T) {
 	for _, c := range []struct{ lang, question, title string }{
 		{"en", "When should I use WATCH/MULTI instead of a SETNX lock?", "“WATCH”"},
-		{"en", "how does a leaky bucket work", "“leaky”"},
-		{"zh", "令牌桶和漏桶有什么区别？", "“漏桶”"},
+		{"en", "how does a leaky bucket work", "No section answers"},
+		{"zh", "漏桶算法怎么实现？", "没有哪一节"},
 		{"zh", "Redis 怎么实现延时队列？", "没有哪一节"},
 	} {
 		if answer := builtInIndex().Search(c.lang, Request{Question: c.question}); !answer.Nearest || !strings.Contains(answer.Title, c.title) {
 			t.Errorf("%q: got %+v", c.question, answer)
+		}
+	}
+}
+
+func TestTyposAndSlangGetNoNotice(t *testing.T) {
+	for question, lang := range map[string]string{
+		"why doesnt the watchdog renew my lock": "en",
+		"how does the watchdog realy work":      "en",
+		"看门狗是干啥的":                               "zh",
+		"token pagar tu apa ye":                 "ms",
+	} {
+		if answer := builtInIndex().Search(lang, Request{Question: question}); answer.Nearest || answer.Note != "" || len(answer.Hits) == 0 {
+			t.Errorf("%q: got %+v", question, answer)
 		}
 	}
 }

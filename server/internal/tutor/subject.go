@@ -1,7 +1,6 @@
 package tutor
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -78,25 +77,26 @@ func asName(question, word string) string {
 	return ""
 }
 
-// missingTerms lists the words of a question that the course lacks, and reports whether they are its
-// main term. Otherwise it lists only names, because any everyday word may be unknown.
+// missingTerms lists the names in a question that the course lacks, and reports whether unknown words
+// are its main term. Any other unknown word may be a typo or slang, so it is never listed, and is not
+// the main term of a question that has one of the course's.
 func (x *Index) missingTerms(say phrase.Catalog, question string, query []keyword) (list string, main bool) {
-	var all, named []string
+	var named []string
+	unknown := 0
 	for _, k := range query {
-		if name := asName(question, k.word); len(k.matches) == 0 {
-			all = append(all, say.Say("ask.search.term", "term", cmp.Or(name, k.word)))
-			if name != "" {
-				named = append(named, all[len(all)-1])
-			}
+		if len(k.matches) > 0 {
+			continue
+		}
+		unknown++
+		if name := asName(question, k.word); name != "" {
+			named = append(named, say.Say("ask.search.term", "term", name))
 		}
 	}
-	if main = isMain(len(all)+len(named), query); !main { // a name counts twice
-		all = named
+	main = isMain(unknown+len(named), query) // a name counts twice
+	if len(named) == 0 {
+		return "", main && !x.hasTerm(strings.Join(split(question), " "))
 	}
-	if len(all) == 0 {
-		return "", false
-	}
-	return words.List(say, all[:min(len(all), maxNearest)]), main
+	return words.List(say, named[:min(len(named), maxNearest)]), main
 }
 
 // inPassing reports whether the course mentions a question's main term only once, in ordinary prose.

@@ -1,5 +1,5 @@
 // Keeps Ask within reach once the header has scrolled away. The floating button takes the lowest
-// place at the window's edge where it covers no control.
+// place at the window's edge where it covers no control, caption or lesson figure.
 import { watchAttributes } from "../../lib/dom.js";
 import { onEvent } from "../../lib/events.js";
 import { attributeOf } from "../../lib/figure.js";
@@ -7,16 +7,17 @@ import { attributeOf } from "../../lib/figure.js";
 const margin = 6; // pixels around the button
 const settleMillis = 120;
 const controls = "a[href], button, input, select, textarea, summary, label, [role=button], [contenteditable=true]";
+const figureParts = "figcaption, .frame-title, figure.player .frame-picture, .frame-text, .frame-text > *";
 
 /**
  * @param {Document} page
- * @returns {DOMRect[]} The controls of a page and its frames, relative to the page's window.
+ * @returns {DOMRect[]} The controls and figures of a page and its frames, relative to the page's window.
  */
-function controlBoxes(page) {
-  const boxes = [...page.querySelectorAll(`:is(${controls}):not(#ask-float)`)].flatMap((control) => [...control.getClientRects()]);
+function obstacles(page) {
+  const boxes = [...page.querySelectorAll(`:is(${controls}, ${figureParts}):not(#ask-float)`)].flatMap((control) => [...control.getClientRects()]);
   for (const frame of page.querySelectorAll("iframe")) {
     const { left, top } = frame.getBoundingClientRect();
-    for (const { x, y, width, height } of frame.contentDocument ? controlBoxes(frame.contentDocument) : []) boxes.push(new DOMRect(x + left, y + top, width, height));
+    for (const { x, y, width, height } of frame.contentDocument ? obstacles(frame.contentDocument) : []) boxes.push(new DOMRect(x + left, y + top, width, height));
   }
   return boxes;
 }
@@ -33,7 +34,7 @@ export function float(button, original) {
     button.hidden = height === 0 || bottom > height / 2 || original.ariaExpanded === "true";
     if (button.hidden) return;
     const { offsetWidth: width, offsetHeight: size } = button;
-    const boxes = controlBoxes(document).filter((box) => box.bottom > 0 && box.top < innerHeight && box.width > 1);
+    const boxes = obstacles(document).filter((box) => box.bottom > 0 && box.top < innerHeight && box.width > 1);
     for (const left of [document.documentElement.clientWidth - width - margin, margin]) {
       for (let top = innerHeight - size - margin; top >= 0; top -= margin) {
         if (boxes.some((box) => box.left < left + width && box.right > left && box.top < top + size + 2 && box.bottom > top - 2)) continue;
@@ -41,7 +42,7 @@ export function float(button, original) {
         return;
       }
     }
-    button.hidden = true; // controls fill both edges
+    button.hidden = true; // both edges are taken
   }
 
   let timer = 0;
