@@ -2,8 +2,10 @@ package site
 
 import (
 	"errors"
+	"maps"
 	"net/http"
 	"slices"
+	"strings"
 
 	"lockstep/server/internal/checking/exploreapi"
 	"lockstep/server/internal/course/grading"
@@ -25,6 +27,21 @@ func (request programRequest) job(r *http.Request, base run.Run, permits int) ex
 	undriven, _ := driver.Split(base.WholeProgram())
 	edited := grading.WithProgram(run.Run{Params: []run.Param{{Name: run.ProgramParam, Value: undriven}}}, *request.Source)
 	return exploreapi.Job{RemoteAddr: r.RemoteAddr, Program: edited.WholeProgram(), Driver: request.Driver, Permits: permits}
+}
+
+// withEditorAdvice returns catalogs in which editor.instead.KEY replaces KEY, whose advice names a
+// command-line flag.
+func withEditorAdvice(phrases map[string]phrase.Catalog) map[string]phrase.Catalog {
+	adapted := make(map[string]phrase.Catalog)
+	for lang, catalog := range phrases {
+		adapted[lang] = maps.Clone(catalog)
+		for key, text := range catalog {
+			if replaced, ok := strings.CutPrefix(key, "editor.instead."); ok {
+				adapted[lang][replaced] = text
+			}
+		}
+	}
+	return adapted
 }
 
 func describeDriver(c phrase.Catalog, prepared *driver.Result, own string) *programDriver {

@@ -91,8 +91,9 @@ func editorFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *htt
 	stage *stageBuilder, cache *pageCache, jobs *jobqueue.Queue, exercises *exerciseGrader,
 ) []feature {
 	finder := &editorFinder{course: c.Course, library: c.Library, phrases: c.Phrases}
-	runner := &programRunner{library: c.Library, runs: c.Runs, checks: c.Checks, phrases: c.Phrases}
-	checker := &lockChecker{checks: c.Checks, jobs: jobs, runner: runner, course: c.Course, library: c.Library, phrases: c.Phrases}
+	phrases := withEditorAdvice(c.Phrases)
+	runner := &programRunner{library: c.Library, runs: c.Runs, checks: c.Checks, phrases: phrases}
+	checker := &lockChecker{checks: c.Checks, jobs: jobs, runner: runner, course: c.Course, library: c.Library, phrases: phrases}
 	return []feature{
 		&editorPages{finder: finder, library: c.Library, runs: c.Runs, stage: stage, cache: cache, layout: layout, errors: errors},
 		&editorAPI{

@@ -132,7 +132,7 @@ interface CheckReport {
   findings: CheckFinding[];
   passed: string[];
   trivial: string[];
-  not_checked: { id: string; reason: string }[];
+  not_checked: { id: string; reason: string; inapplicable?: boolean }[];
   unchecked_code?: CheckNote[];
   caveats?: string[];
   limits: (CheckReplay & { message: string })[];

@@ -84,7 +84,8 @@ export function createReport({ play, reveal }) {
   }
 
   /** @param {CheckReport} report */
-  function uncheckedRows({ not_checked: unchecked, unchecked_code: code = [], titles }) {
+  function uncheckedRows({ not_checked: all, unchecked_code: code = [], titles }) {
+    const unchecked = all.filter((skipped) => !skipped.inapplicable);
     const reasons = [...new Set(unchecked.map(({ reason }) => reason))];
     return [
       ...code.map((note) => create("li", {}, create("p", {}, note.message, " ", create("small", {}, place(note))))),
@@ -108,7 +109,8 @@ export function createReport({ play, reveal }) {
     for (const { id } of findings) failing.add(id);
     fill("fixed", fixed.map((id) => create("li", {}, create("b", {}, text.fixed), " ", titles[id])));
     fill("passed", passed.filter((id) => !trivial.includes(id)).map((id) => create("li", {}, titles[id])));
-    fill("trivial", trivial.map((id) => create("li", {}, titles[id])));
+    const inapplicable = next.not_checked.filter((skipped) => skipped.inapplicable).map(({ id }) => id);
+    fill("trivial", [...trivial, ...inapplicable].map((id) => create("li", {}, titles[id])));
     fill("unchecked", uncheckedRows(next));
     fill("caveats", (next.caveats ?? []).map((caveat) => create("li", {}, caveat)));
     fill("limits", outcome === "error" ? [] : limits.map((limit) => create("li", {}, replayButton(
