@@ -89,6 +89,11 @@ func (c *challengePanel) draw() {
 	c.view.SetAttr(Whole, "data-challenge", l.puzzle.Name)
 	c.view.SetAttr(Whole, "data-moment", strconv.Itoa(now.moment))
 	c.view.SetAttr(Whole, "data-moves", strconv.Itoa(l.run.Interventions()))
+	params := ""
+	for _, p := range l.run.Params {
+		params += p.Name + "=" + p.Value + "\n"
+	}
+	c.view.SetAttr(Whole, "data-params", params)
 	c.view.SetAttr(Whole, "data-phase", now.phase)
 	c.adaptFigure()
 }

@@ -33,6 +33,7 @@ interface ViewerState {
   challenge?: string; // the one that is being played, as SLUG/ID
   phase?: "waiting" | "browsing" | "playing" | "missed" | "solved" | "watched" | "finished"; // see wasm/stage/challengepanel.go
   moves?: string; // the number of actions in the shown run
+  params?: string; // its parameters, one NAME=VALUE to a line
   moment?: string; // the index of the moment at the playhead, or -1
 
   captionTime?: string; // in a room, the time that the caption describes; -1 if the run is not the lesson's

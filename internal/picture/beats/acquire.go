@@ -226,7 +226,7 @@ func (s *story) hold(e *trace.Event) {
 		kind, l, text = Step, lead{}, say("step.work")
 		s.isNews(Acquired, e.Who, "")
 	case e.Fence > 0 && info.Fence == trace.FenceResource:
-		text = say("gets.issued", "n", itoa(e.Fence), "resource", info.Resource)
+		text = say("gets.issued", "n", itoa(e.Fence), "resource", s.name(info.Resource))
 	case e.Fence > 0:
 		text = say("gets.token", "n", itoa(e.Fence))
 	case c.open && c.granted > 1 && truth.Need(s.st, info) > 1 && rival == "":

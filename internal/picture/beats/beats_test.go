@@ -56,7 +56,7 @@ func TestStories(t *testing.T) {
 		"habit-absolute-expiry": "A’s key has already expired when it arrives.",
 		"two-permits":           "C asks for a permit. Redis refuses.",
 		"own-mutex":             "A asks for its mutex. A gets it.",
-		"fenced-writer":         "A resumes. | A writes its line. Rejected: token 1 is too old.",
+		"fenced-writer":         "A resumes. | A tries to write its line. Rejected: token 1 is too old.",
 		"write-behind":          "Redis crashes. | Redis restarts. | A request gets a stale value.",
 	} {
 		v := voice(t, "en")

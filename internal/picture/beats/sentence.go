@@ -28,6 +28,7 @@ const (
 	listSeparator = "\x00"
 	onlyRedis     = "\x01" // stands for the only node
 	database      = "\x02" // stands for the database
+	onlyStock     = "\x03" // stands for a stock that is the only resource
 )
 
 func say(key string, args ...string) Sentence { return Sentence{key: key, args: args} }
@@ -60,6 +61,9 @@ func (s *story) usesPermits(who string) bool {
 
 // name returns what the picture calls a machine.
 func (s *story) name(id string) string {
+	if r := s.st.Resource(id); r != nil && r.Kind == "stock" && len(s.st.Resources) == 1 {
+		return onlyStock
+	}
 	n := s.st.Node(trace.NodeID(id))
 	if n == nil {
 		return id
@@ -115,6 +119,8 @@ func (v Voice) name(name string) string {
 	switch name {
 	case onlyRedis:
 		return v.Words.Say("scene.store.redis")
+	case onlyStock:
+		return v.Words.Say("beat.noun.stock")
 	case database:
 		return strings.TrimSpace(v.Words.Say("scene.store.database", "node", ""))
 	}
@@ -133,7 +139,7 @@ func ReadingTime(sentences ...Sentence) wall.Span {
 			if more := strings.Count(value, listSeparator); more > 0 {
 				n += more + 1 // with "and"
 			}
-			n += strings.Count(value, database) // up to two words
+			n += strings.Count(value, database) + strings.Count(value, onlyStock) // up to two words
 		}
 	}
 	return TimeToRead(n)

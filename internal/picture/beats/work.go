@@ -25,7 +25,7 @@ func (s *story) stop(e *trace.Event) {
 	case e.Kind == trace.Lost && s.client(e.Who).unwritten:
 		s.tell(Stopped, e.Who, lead{}, say("lost"))
 	case e.Kind == trace.Leave && e.Why == trace.WhyNoAnswer:
-		s.tell(Stopped, e.Who, lead{}, say("stops", "resource", e.Resource))
+		s.tell(Stopped, e.Who, lead{}, say("stops", "resource", s.name(e.Resource)))
 	case e.Why == trace.WhyThrew:
 		s.tell(Stopped, e.Who, lead{}, say("throws"))
 	}
@@ -66,7 +66,7 @@ func (s *story) write(e *trace.Event) {
 	harm := s.violated(e.Who, trace.RuleDoubleCharge, trace.RuleDuplicateRun, trace.RuleOversold, trace.RuleLostUpdate)
 	switch {
 	case !e.OK || e.Why != "":
-		s.tell(Rejected, e.Who, l, rejection(e))
+		s.tell(Rejected, e.Who, s.request(e, "tries."+e.Op), rejection(e))
 	case harm != nil:
 		s.tell(Damage, e.Who, l, rule(harm))
 	default:

@@ -93,10 +93,40 @@ func (d *canvas) dropsBlamed(p *storyPanel, lines int) bool {
 	return false
 }
 
+// isBolted reports whether the lock's row has a fault's mark at a cause's moment.
+func (d *canvas) isBolted(c *cause) bool {
+	return slices.ContainsFunc(d.marks, func(m mark) bool { return m.at == c.at && m.style == faultMark && m.row == lockRow })
+}
+
+// arrangeCauses is like chooseCauses, but pins the label of each fault on the lock above its mark,
+// unless that would drop a label or shorten a fault's.
+func (d *canvas) arrangeCauses(causes []cause, lines int) ([]cause, [][]string) {
+	pinned := slices.Clone(causes)
+	for i := range pinned {
+		pinned[i].pinned = pinned[i].tone == fault && d.isBolted(&pinned[i])
+	}
+	free := d.chooseCauses(causes, lines)
+	if !slices.ContainsFunc(free, func(line []string) bool { return d.lineUp(pinned, line) == nil }) {
+		return causes, free
+	}
+	texts := d.chooseCauses(pinned, lines)
+	for i := range causes {
+		before, after := "", ""
+		for line := range texts {
+			before, after = before+free[line][i], after+texts[line][i]
+		}
+		if len(after) < len(before) && (after == "" || causes[i].tone == fault) {
+			return causes, free
+		}
+	}
+	return pinned, texts
+}
+
 // drawCauses writes the labels above the lock, each at its moment. The choice does not depend on the playhead.
 func (d *canvas) drawCauses(causes []cause, lines int) {
 	top := d.boxes[lockRow].Y
-	for line, texts := range slices.Backward(d.chooseCauses(causes, lines)) { // lines pass behind the lower labels
+	causes, chosen := d.arrangeCauses(causes, lines)
+	for line, texts := range slices.Backward(chosen) { // lines pass behind the lower labels
 		y := top - unit(line+1)*lineHeight
 		for i, left := range d.lineUp(causes, texts) {
 			c := &causes[i]
@@ -115,7 +145,7 @@ func (d *canvas) drawCauses(causes []cause, lines int) {
 			if line < lines-1 {
 				d.Rect("fold", draw.At(left, y-7*px, w, 14*px), 0)
 			}
-			bolted := slices.ContainsFunc(d.marks, func(m mark) bool { return m.at == c.at && m.style == faultMark && m.row == lockRow })
+			bolted := d.isBolted(c)
 			if bolted && (line > 0 || nearest != x) {
 				d.Line("flag", nearest, y+7*px, x, top-9*px)
 			} else if !bolted && c.at >= d.frame.From {
@@ -143,7 +173,9 @@ func (d *canvas) lineUp(causes []cause, texts []string) []unit {
 			continue
 		}
 		w, x, reach := TextWidth(text, resultSize, true), d.x(causes[i].at), gap
-		if causes[i].priority <= effect { // its line leads back
+		if causes[i].pinned {
+			reach = 0
+		} else if causes[i].priority <= effect { // its line leads back
 			reach = 72 * px
 		}
 		lefts[i] = min(lefts[i], edge-w, x+reach)

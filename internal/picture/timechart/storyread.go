@@ -36,6 +36,7 @@ type cause struct {
 	priority  priority
 	texts     []string // alternatives, longest first
 	described string   // replaces its text in the description
+	pinned    bool     // its label must stand above its moment
 }
 
 // A priority is a cause's claim to room. Those with the lowest are dropped last.

@@ -181,12 +181,23 @@ export function setUpMoves() {
   const sliders = [...stage.querySelectorAll(/** @type {"input"} */ (".repair-sliders input"))];
   /** @param {HTMLInputElement} slider */
   const chosenValue = (slider) => slider.closest("label")?.querySelectorAll("data")[slider.valueAsNumber];
+  /** @param {HTMLInputElement} slider */
+  const showValue = (slider) => {
+    const label = chosenValue(slider)?.textContent ?? "";
+    slider.setAttribute("aria-valuetext", label);
+    slider.closest("label")?.querySelector("b")?.replaceChildren(label);
+  };
   for (const slider of sliders) {
     slider.addEventListener("keydown", (event) => event.stopPropagation()); // the arrows would also step the player
-    slider.addEventListener("input", () => {
-      const label = chosenValue(slider)?.textContent ?? "";
-      slider.setAttribute("aria-valuetext", label);
-      slider.closest("label")?.querySelector("b")?.replaceChildren(label);
+    slider.addEventListener("input", () => showValue(slider));
+    const settings = [...slider.closest("label")?.querySelectorAll("data") ?? []].map(({ value }) => `${slider.name}=${value}`);
+    let shown = slider.defaultValue;
+    watchState(stage, ["params"], () => { // such as those of a restored attempt
+      const index = settings.findIndex((setting) => stateOf(stage).params?.split("\n").includes(setting));
+      const position = index < 0 ? slider.defaultValue : String(index);
+      if (position === shown) return; // the learner may have moved it since
+      slider.value = shown = position;
+      showValue(slider);
     });
   }
   for (const button of all(".repair-sliders button", stage)) {
