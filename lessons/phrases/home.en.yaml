@@ -1,5 +1,6 @@
 # The header, the home page and sharing.
 site.nav.menu: "Menu"
+site.nav.rounds: "Rounds"
 site.nav.check: "Check"
 site.nav.reference: "Reference"
 site.nav.glossary: "Glossary"

@@ -1,5 +1,6 @@
 # The header, the home page and sharing.
 site.nav.menu: "Menu"
+site.nav.rounds: "Pusingan"
 site.nav.check: "Semak"
 site.nav.reference: "Rujukan"
 site.nav.glossary: "Glosari"

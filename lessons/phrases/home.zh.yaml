@@ -1,5 +1,6 @@
 # The header, the home page and sharing.
 site.nav.menu: "菜单"
+site.nav.rounds: "闯关"
 site.nav.check: "检查"
 site.nav.reference: "参考"
 site.nav.glossary: "术语表"

@@ -8,7 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/server/internal/course/overview"
 	"lockstep/server/internal/course/retired"
+	"lockstep/server/internal/course/rounds"
 	"lockstep/server/internal/progress"
 	"lockstep/server/lesson"
 	"lockstep/web/phrase"
@@ -27,6 +29,7 @@ type progressPages struct {
 
 // progressView is the course outline that the browser fills in from its saved progress.
 type progressView struct {
+	Introduction  []lessonProgress // the rounds and the overview, which no completion record counts
 	Lessons       []lessonProgress
 	Phrases       string // JSON, for the page's script
 	InMemory      bool
@@ -41,6 +44,7 @@ type lessonProgress struct {
 	AnswerKeys  string
 	RetiredKeys string // questions that count only if they were answered
 	TaskKeys    string // challenges and exercises
+	RoundKeys   string // for the rounds, each line has the keys of one round, separated by tabs
 }
 
 func (pp *progressPages) register(mux *http.ServeMux) error {
@@ -79,22 +83,44 @@ func (pp *progressPages) view(lang string, say phrase.Catalog) *progressView {
 		RetentionDays: fmt.Sprint(progress.Retention.Hours() / 24),
 		CodeMinutes:   fmt.Sprint(progress.CodeTTL.Minutes()),
 	}
+	if game := rounds.Front(pp.course, lang); game != nil {
+		v.Introduction = append(v.Introduction, roundsProgress(game))
+	}
+	if l, ok := pp.course.Lesson(lang, overview.Slug); ok {
+		v.Introduction = append(v.Introduction, newLessonProgress(l, 0))
+	}
 	for i, l := range pp.course.Lessons(lang) {
-		row, prefix := lessonProgress{Lesson: l, Number: i + 1}, "lockstep.lesson."+l.Slug
-		for _, b := range l.Blocks {
-			switch b.Part.(type) {
-			case *lesson.Predict, *lesson.Quiz:
-				row.AnswerKeys += prefix + ".answer." + b.ID + "\n"
-			case *lesson.Challenge, *lesson.Exercise:
-				row.TaskKeys += prefix + ".challenge." + b.ID + "\n"
-			}
-		}
-		for _, b := range retired.Blocks(l) {
-			row.RetiredKeys += prefix + ".answer." + b.ID + "\n"
-		}
-		v.Lessons = append(v.Lessons, row)
+		v.Lessons = append(v.Lessons, newLessonProgress(l, i+1))
 	}
 	return v
+}
+
+func newLessonProgress(l *lesson.Lesson, number int) lessonProgress {
+	row, prefix := lessonProgress{Lesson: l, Number: number}, "lockstep.lesson."+l.Slug
+	for _, b := range l.Blocks {
+		switch b.Part.(type) {
+		case *lesson.Predict, *lesson.Quiz:
+			row.AnswerKeys += prefix + ".answer." + b.ID + "\n"
+		case *lesson.Challenge, *lesson.Exercise:
+			row.TaskKeys += prefix + ".challenge." + b.ID + "\n"
+		}
+	}
+	for _, b := range retired.Blocks(l) {
+		row.RetiredKeys += prefix + ".answer." + b.ID + "\n"
+	}
+	return row
+}
+
+func roundsProgress(game *rounds.Game) lessonProgress {
+	row := lessonProgress{Lesson: game.Lesson}
+	for _, round := range game.Rounds {
+		var keys []string
+		for _, x := range round.Challenges {
+			keys = append(keys, "lockstep.lesson."+x.Slug+".challenge."+x.ID)
+		}
+		row.RoundKeys += strings.Join(keys, "\t") + "\n"
+	}
+	return row
 }
 
 func progressPhrases(catalog phrase.Catalog) string {
@@ -119,7 +145,7 @@ func (v *view) selectRecord(id string) bool {
 	} else if len(parts) > 0 {
 		id = parts[0].ID
 	}
-	v.Record = v.part(id)
+	v.Record, v.Progress.Introduction = v.part(id), nil
 	v.Progress.Lessons = slices.DeleteFunc(v.Progress.Lessons, func(l lessonProgress) bool { return l.Part != id })
 	return v.Record.ID == id
 }

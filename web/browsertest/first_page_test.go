@@ -26,8 +26,8 @@ func TestThePlaygroundLoadsOneViewer(t *testing.T) {
 		viewers.Add(1)
 		r.Header.Set("Cache-Control", "no-store") // so that a second use shows
 	})
-	b.navigate(f.address + "en/glossary")
-	const link = `document.querySelector(".site-links > a:last-of-type").pathname`
+	b.navigate(f.address + "en/no-such-page")
+	const link = `document.querySelector("main a:last-of-type").pathname`
 	b.wait(link + ` === "` + roundsPath + `outlast-the-lock"`)
 	eval[bool](b, `setTimeout(() => location.assign("/en/play")), true`)
 	b.waitAcrossReloads(`location.pathname === "` + roundsPath + `outlast-the-lock" && document.querySelector("#stage")?.dataset.mode === "paused"`)
@@ -35,7 +35,7 @@ func TestThePlaygroundLoadsOneViewer(t *testing.T) {
 		t.Errorf("the viewer was requested %d times", n)
 	}
 	b.follow(".free-play")
-	b.navigate(f.address + "en/glossary")
+	b.navigate(f.address + "en/no-such-page")
 	b.wait(link + ` === "/en/play"`)
 }
 

@@ -68,8 +68,12 @@ func TestHomeFitsTheFirstScreen(t *testing.T) {
 			for _, problem := range eval[[]string](b, homeLayoutProblems) {
 				t.Errorf("%s at %dx%d: %s", lang, s.width, s.height, problem)
 			}
-			if n := eval[int](b, `[...document.querySelectorAll(".site-links .btn")].filter(e => e.checkVisibility()).length`); n != 4 {
-				t.Errorf("%s at %d px: the header has %d links, want 4", lang, s.width, n)
+			want := 7
+			if s.touch {
+				want = 1 // the menu
+			}
+			if n := eval[int](b, `[...document.querySelectorAll(".site-links .btn")].filter(e => e.checkVisibility()).length`); n != want {
+				t.Errorf("%s at %d px: the header has %d links, want %d", lang, s.width, n, want)
 			}
 			if s.touch {
 				b.enterOn("#to-symptoms")
@@ -77,7 +81,11 @@ func TestHomeFitsTheFirstScreen(t *testing.T) {
 				eval[bool](b, "scrollTo(0, 0), true")
 			}
 			b.enterOn(".site-menu")
-			for _, path := range []string{"matrix", "libraries", "glossary", "docs/", "progress"} {
+			paths := []string{"matrix", "libraries", "glossary", "docs/", "progress"}
+			if s.touch {
+				paths = append(paths, "rounds", "teach", "room")
+			}
+			for _, path := range paths {
 				b.waitInViewport(fmt.Sprintf(`#site-nav a[href$="/%s"]`, path))
 			}
 			b.enterOn(".site-menu")

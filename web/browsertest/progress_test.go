@@ -218,7 +218,7 @@ func TestEditingSharedCodeKeepsTheDraft(t *testing.T) {
 func TestProgressLinkFitsInTheHeader(t *testing.T) {
 	t.Parallel()
 	b := open(t, serve(t).address+"ms/lesson/plain", desktop)
-	for _, width := range []int64{1100, 1260} {
+	for _, width := range []int64{1100, 1260, 1340} {
 		s := screen{width: width, height: 768}
 		b.resize(s)
 		b.checkWidth(s)
@@ -227,4 +227,17 @@ func TestProgressLinkFitsInTheHeader(t *testing.T) {
 	if !b.visible("#site-nav [href$='/progress']") {
 		t.Error("the link is not visible")
 	}
+}
+
+func TestProgressCountsTheRoundsApart(t *testing.T) {
+	t.Parallel()
+	f, b := serve(t), blankTab(t, phone)
+	b.navigate(f.address + "en/progress")
+	// Both challenges of round 1, and the first of round 2.
+	eval[bool](b, `document.querySelector("meta[name=lockstep-rounds]").content.split(" ").slice(0, 3)
+		.forEach(name => localStorage.setItem("lockstep.lesson." + name.replace("/", ".challenge."), "yes")), true`)
+	b.navigate(f.address + "en/progress")
+	b.waitForText("[data-total=rounds]", "1 / 4")
+	b.waitForText("#summary tbody tr:first-child", "1 / 4")
+	b.waitForText("[data-total=tasks]", "0 / ")
 }

@@ -6,14 +6,21 @@ const summary = byId("summary");
 
 /**
  * Counts the storage keys that the elements list, and how many of them are set. A retired question
- * counts only if it was answered.
+ * counts only if it was answered, and a round only if all the keys on its line are set.
  * @param {HTMLElement[]} elements
  */
 function count(elements) {
   const keys = elements.flatMap(({ dataset }) => dataset.keys?.split("\n") ?? []).filter(Boolean);
   keys.push(...elements.flatMap(({ dataset }) => dataset.retired?.split("\n") ?? []).filter((key) => readLocal(key)));
-  return { done: keys.filter((key) => readLocal(key)).length, total: keys.length };
+  const saved = keys.map((line) => line.split("\t").map((key) => readLocal(key)));
+  return { done: saved.filter((values) => values.every(Boolean)).length, total: keys.length, started: saved.flat().some(Boolean) };
 }
+
+/**
+ * The rounds have their own total, and the others cover the numbered lessons, as a class's do.
+ * @param {string | undefined} kind
+ */
+const totalOf = (kind) => count(all(`${kind === "rounds" ? "tr" : "tr:not([data-introduction])"} > td[data-kind=${kind}]`));
 
 function render() {
   for (const cell of all("td[data-keys]")) {
@@ -24,14 +31,14 @@ function render() {
       continue;
     }
     const slug = cell.parentElement?.querySelector("a")?.dataset.slug;
-    const started = readLocal(lessonKey(slug, "place")) || count([...cell.parentElement?.querySelectorAll("td") ?? []]).done > 0;
-    cell.textContent = summary.dataset[done ? "done" : started ? "started" : "new"] ?? "";
+    const started = readLocal(lessonKey(slug, "place")) || count([...cell.parentElement?.querySelectorAll("td") ?? []]).started;
+    cell.textContent = summary.dataset[done === total ? "done" : started ? "started" : "new"] ?? "";
   }
   for (const sum of all("[data-total]")) {
-    const { done, total } = count(all(`td[data-kind=${sum.dataset.total}]`));
+    const { done, total } = totalOf(sum.dataset.total);
     sum.textContent = `${done} / ${total}`;
   }
-  const { done, total } = count(all("td[data-kind=lessons]"));
+  const { done, total } = totalOf("lessons");
   const state = done === 0 ? "none" : done === total ? "complete" : "partial";
   for (const part of all("[data-completion]")) part.hidden = part.dataset.completion !== state;
 }
