@@ -11,7 +11,7 @@ import (
 )
 
 // retiredKeys were in a release, so an author's catalog may still override them in one language.
-var retiredKeys = []string{"challenge.own", "challenge.terms", "room.demo.offered", "room.desk.ask.at", "room.desk.ask.quiz", "room.desk.deeper", "room.summary"}
+var retiredKeys = []string{"challenge.own", "challenge.strips.range.at", "challenge.strips.range.for", "challenge.terms", "room.demo.offered", "room.desk.ask.at", "room.desk.ask.quiz", "room.desk.deeper", "room.summary"}
 
 func isRetired(key, _ string) bool { return slices.Contains(retiredKeys, key) }
 

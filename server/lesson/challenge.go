@@ -275,6 +275,9 @@ func (x *Challenge) structure() string {
 	if x.control != nil {
 		parts = append(parts, "control", x.control.structure())
 	}
+	for _, d := range x.designs() {
+		parts = append(parts, "row", d.Params)
+	}
 	if len(x.Choices) > 0 {
 		parts = append(parts, "choices", x.Choices)
 	}

@@ -9,11 +9,16 @@ import (
 	"lockstep/sim/trace"
 )
 
-// readChallengeControl reads a repair's control, which has only a slider and outcomes.
+// readChallengeControl reads a repair's control.
 func (c *compiler) readChallengeControl(x *Challenge) strictyaml.Reader {
 	return func(v strictyaml.Value) error {
 		control := new(Control)
-		err := v.Fields(map[string]strictyaml.Reader{"slider": control.readSlider, "outcomes": c.readOutcomes(control)}, "slider", "outcomes")
+		var heading string
+		var table *repairs.Table
+		err := v.Fields(map[string]strictyaml.Reader{
+			"slider": control.readSlider, "outcomes": c.readOutcomes(control),
+			"heading": strictyaml.IntoText(&heading), "table": readEndingTable(&table),
+		}, "slider", "outcomes")
 		s, n := control.slider, len(control.outcomes)
 		switch {
 		case err != nil:
@@ -26,6 +31,7 @@ func (c *compiler) readChallengeControl(x *Challenge) strictyaml.Reader {
 		x.control, x.controlAt = control, v
 		x.Control = &repairs.Control{
 			Label: s.label, Params: s.params, Initial: s.initial, Vary: control.vary, Edition: digestOf([]byte(control.structure())),
+			Heading: heading, Table: table,
 		}
 		for _, value := range s.values {
 			x.Control.Values = append(x.Control.Values, trace.Duration(value.n))
@@ -38,6 +44,37 @@ func (c *compiler) readChallengeControl(x *Challenge) strictyaml.Reader {
 		}
 		return nil
 	}
+}
+
+// readEndingTable reads the rows and the notes of the table that ends the rounds.
+func readEndingTable(into **repairs.Table) strictyaml.Reader {
+	t := new(repairs.Table)
+	readRow := func(v strictyaml.Value) error {
+		if len(t.Designs) == repairs.MaxDesigns {
+			return v.Errorf("a table can have at most %d rows; remove one", repairs.MaxDesigns)
+		}
+		var d repairs.Design
+		err := v.Fields(map[string]strictyaml.Reader{"name": strictyaml.IntoText(&d.Name), "params": readParams(&d.Params)}, "name")
+		t.Designs = append(t.Designs, d)
+		return err
+	}
+	return func(v strictyaml.Value) error {
+		*into = t
+		return v.Fields(map[string]strictyaml.Reader{
+			"rows": func(v strictyaml.Value) error {
+				return v.Each("[{name: Watchdog, params: {lock.watchdog: 3s}}]", readRow)
+			},
+			"notes": func(v strictyaml.Value) error { return v.Each("[Every lock has a 5 s TTL.]", appendText(&t.Notes)) },
+		})
+	}
+}
+
+// designs returns the rows that the challenge's control gives the ending's table.
+func (x *Challenge) designs() []repairs.Design {
+	if x.Control == nil || x.Control.Table == nil {
+		return nil
+	}
+	return x.Control.Table.Designs
 }
 
 // checkControlKeys checks the control against the challenge's other keys.
@@ -65,6 +102,13 @@ func (c *compiler) verifyChallengeControl(x *Challenge, events []trace.Event) er
 		return nil
 	case !timechart.HasStory(&events[0]):
 		return x.controlAt.Errorf("a control needs a story, which shows one or two clients with a built-in, exclusive Redis lock; remove control")
+	}
+	for _, d := range x.designs() {
+		r := x.Run
+		r.Params = d.Params
+		if _, err := c.traces.get(&r); err != nil {
+			return x.controlAt.Errorf("the table's row %q: %v", d.Name, err)
+		}
 	}
 	return c.checkControl(x.control, x.Run, x.controlAt, events)
 }

@@ -20,7 +20,7 @@ func (c *checker) checkRounds() {
 		}
 		return
 	}
-	l, startedBy := game.Lesson, make(map[string]string)
+	l, startedBy, tableIn := game.Lesson, make(map[string]string), ""
 	for _, b := range l.Blocks {
 		x, ok := b.Part.(*lesson.Challenge)
 		if !ok {
@@ -31,6 +31,12 @@ func (c *checker) checkRounds() {
 			c.addf(l.File, b.Line, "this challenge starts from the same run as %s; give it another seed", other)
 		}
 		startedBy[x.Run.Link()] = x.ID
+		if x.Control != nil && x.Control.Table != nil {
+			if tableIn != "" {
+				c.addf(l.File, b.Line, "the rounds end with one table, which %s already describes; merge the two", tableIn)
+			}
+			tableIn = x.ID
+		}
 	}
 	for _, lang := range phrase.Languages {
 		if game := rounds.Front(c.course, lang); game != nil && game.Lesson.Lang == lang && len(game.Omitted) > 0 {

@@ -157,7 +157,7 @@ func TestAnAuthorsRounds(t *testing.T) {
 	for path, texts := range map[string][]string{
 		"/en/":                     {`href="lesson/game/crash-it"`},
 		"/en/play":                 {`content="game/crash-it game/guard-it"`, `data-solves="game/crash-it game/guard-it"`, `data-solves="breaking/apart"`},
-		"/en/lesson/game/crash-it": {"Round 1 of 1", "Stop A.", `aria-label="Crash A"`, `data-of="game/guard-it"`, "rounds/game?finished"},
+		"/en/lesson/game/crash-it": {"Round 1 of 1", "Stop A.", `aria-label="Crash A"`, `data-of="game/guard-it"`, `rounds/game" data-in="solved"`},
 		"/en/rounds/game":          {"That is all."},
 	} {
 		body := get(s, path).Body.String()

@@ -95,6 +95,7 @@ type endingView struct {
 	Lang    string // the lesson's language, if it differs from the page's
 	Text    template.HTML
 	Table   template.HTML // with empty cells, because no page waits for a strip; "" without controls
+	Notes   []string      // below the table
 	Stories []resultStory // if there is no table
 	Lessons string        // relative URL of the folder of lessons
 }
@@ -115,6 +116,7 @@ func (b *stageBuilder) endingView(ctx context.Context, v *view, game *rounds.Gam
 	}
 	x.Text = x.Rebased(game.Ending)
 	if table := strips.NewTable(v.phrases, game); table != nil {
+		x.Notes = table.Notes
 		x.Table = template.HTML(table.Picture(strips.Layouts["short"], false, draw.Options{Lang: v.Lang, ID: "table"}).SVG())
 		return x, nil
 	}

@@ -137,11 +137,11 @@ func (a *stripsAPI) serveTable(w http.ResponseWriter, r *http.Request) {
 		} else if err != nil { // a fault may not apply to every design, as when it names a node
 			a.log.Warn("site: a cell of the ending's table stays empty", "lesson", r.PathValue("slug"), "err", err)
 		}
-		picture := table.Picture(layout, !isFile, draw.Options{Lang: langOf(r), ID: "table"})
-		if !isFile {
-			return picture.SVG(), nil
+		o := draw.Options{Lang: langOf(r), ID: "table"}
+		if isFile {
+			return table.File(o), nil
 		}
-		return strips.File(picture), nil
+		return table.Picture(layout, true, o).SVG(), nil
 	})
 }
 

@@ -48,13 +48,16 @@ func (p *playback) moment() int {
 	})
 }
 
-// stepMoment goes to the previous or next moment.
+// stepMoment goes to the previous or next moment, or to the one whose index is arg.
 func (m *challengeMoves) stepMoment(arg string) {
 	if m.playback.deferUntilShown(m.stepMoment, arg) {
 		return
 	}
-	l := m.playback.shown
-	if i := m.playback.moment() + direction(arg); i >= 0 && i < len(l.puzzle.moments) {
+	l, i := m.playback.shown, parseIndex(arg)
+	if i < 0 {
+		i = m.playback.moment() + direction(arg)
+	}
+	if i >= 0 && i < len(l.puzzle.moments) {
 		m.result.cancel()
 		l.player.PlayTo(l.puzzle.moments[i], maxTravel)
 	}
@@ -252,6 +255,9 @@ func (m *challengeMoves) do(name, arg string) bool {
 		m.stepMoment(arg)
 	case "card":
 		m.pickCard(arg)
+	case "card-in-place":
+		m.pickCard(arg)
+		m.result.inPlace = true
 	case "adjust":
 		m.adjust(arg)
 	case "result", "verdict":

@@ -78,6 +78,10 @@ func (c *challengePanel) phase() string {
 func (c *challengePanel) draw() {
 	l := c.playback.shown
 	now := panelState{l, l.verdict != nil, c.phase(), c.playback.moment()}
+	if c.result.keepsLastResult() {
+		c.shown.run = nil // the page waits for a phase, even if the learner returns to the last card
+		return
+	}
 	if now == c.shown || c.playback.incoming != nil {
 		return
 	}

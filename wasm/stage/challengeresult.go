@@ -31,6 +31,7 @@ type challengeResult struct {
 	from    trace.Time
 	always  bool // if false, it plays only if it wins
 	skipped bool // it opens at its answer instead of playing
+	inPlace bool // the same, but only if it misses
 
 	approaching *loadedRun // the run that was playing toward its answer in the last frame
 }
@@ -45,8 +46,12 @@ func (r *challengeResult) recordAttempt(from trace.Time, always bool) {
 }
 
 func (r *challengeResult) playWhenGraded(from trace.Time, always bool) {
-	r.link, r.from, r.always, r.skipped = r.history.current().Link, from, always, false
+	r.link, r.from, r.always, r.skipped, r.inPlace = r.history.current().Link, from, always, false, false
 }
+
+// keepsLastResult reports whether the page stays on its last result, because the attempt that waits
+// for its grade may not play.
+func (r *challengeResult) keepsLastResult() bool { return r.link != "" && r.inPlace }
 
 // cancel forgets the attempt that waits for its grade.
 func (r *challengeResult) cancel() { r.link = "" }
@@ -80,7 +85,9 @@ func (r *challengeResult) update() {
 		return
 	}
 	if r.link != "" && (l.attempt.Met || r.dialogs.current == Whole) { // after a miss, the console stays open
-		if r.link == l.link && (r.always || l.attempt.Met || l.backfired()) {
+		if r.inPlace && !l.attempt.Met {
+			r.skipped = true
+		} else if r.link == l.link && (r.always || l.attempt.Met || l.backfired()) {
 			r.dialogs.close()
 			r.play(r.from)
 		}

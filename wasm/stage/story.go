@@ -57,7 +57,7 @@ type storyInputs struct {
 
 func (s *storyPanel) draw() {
 	v, ok := s.view.(storyView)
-	if !ok || s.playback.incoming != nil {
+	if !ok || s.playback.incoming != nil || s.panel.result.keepsLastResult() {
 		return
 	}
 	if now := s.inputs(); now != s.shown {

@@ -24,7 +24,9 @@ func currentMove(selector string) string { return ".moves:not([hidden]) " + sele
 func (b *tab) pickCard(nth int, phase string) {
 	b.t.Helper()
 	b.tapOn(currentMove(fmt.Sprintf(".repair-card:nth-child(%d)", nth)))
-	b.waitPhase("playing")
+	if phase != "missed" { // a wrong card only changes the chart
+		b.waitPhase("playing")
+	}
 	b.skipTo(phase)
 }
 
@@ -86,7 +88,7 @@ func TestRounds(t *testing.T) {
 	b.waitForText(shownSheet+" .strip-other", "Before")
 	b.waitForText(shownSheet+" .strip-own", "Watchdog")
 	eval[bool](b, `document.querySelector(".show-before").click(), true`)
-	b.waitWords("Without the repair\nSlow work for 8.5 s: Sold twice", "watchdog")
+	b.waitWords("Without the repair\nSlow work until 9.25 s: Sold twice", "watchdog")
 	eval[bool](b, `document.querySelector(".show-before").click(), true`)
 	b.waitWords("The watchdog renews", "Sold twice")
 
@@ -99,7 +101,7 @@ func TestRounds(t *testing.T) {
 	b.waitForText(".host [data-part=chart-rows-0]", "Before") // this round has no control
 	b.waitForText(".host [data-part=chart-rows-1]", "Sentinel")
 	press("challenge", "waiting")
-	b.tapOn(currentMove("[data-do=moment][data-arg=on]"))
+	b.tapOn(currentMove(".moment-dots i:nth-child(2)"))
 	b.wait(`document.querySelector("#stage").dataset.moment === "1"`)
 	tap("node:n1", "solved")
 	b.pickCard(1, "solved")
@@ -158,19 +160,23 @@ func TestFreePlayIsRemembered(t *testing.T) {
 	b.waitInViewport(".host [data-part=node-n1].off")
 }
 
-// Neither the short address nor the ending's own shows a reader a solution that they have not found.
+// The short address and the ending's invitation lead to the first unsolved challenge, and a mark to its round.
 func TestRoundsResumeAtTheFirstUnsolved(t *testing.T) {
 	t.Parallel()
 	f, b := serve(t), blankTab(t, smallScreens[0])
 	b.injectScript(delayViewerJS)
 	b.navigate(f.address + "en/glossary")
 	for _, challenge := range []string{"outlast-the-lock", "keep-the-lock"} {
-		for _, address := range []string{"/rounds", endingPath} {
-			eval[bool](b, `setTimeout(() => location.assign("`+address+`")), document.body.remove(), true`)
-			b.waitAcrossReloads(`document.querySelector("#stage") && location.pathname + location.search === "` + roundsPath + challenge + `"`)
-		}
+		eval[bool](b, `setTimeout(() => location.assign("/rounds")), document.body.remove(), true`)
+		b.waitAcrossReloads(`document.querySelector("#stage") && location.pathname + location.search === "` + roundsPath + challenge + `"`)
+		b.navigate(f.address + endingPath[1:])
+		b.waitInViewport(".ending-invitation", ".ending-table .zone-bad")
+		b.follow(".ending-invitation")
+		b.wait(`location.pathname === "` + roundsPath + challenge + `"`)
 		eval[bool](b, `localStorage.setItem("lockstep.lesson.break-the-shop.challenge.`+challenge+`", "yes"), true`)
 	}
+	b.follow(".round-pips a")
+	b.wait(`location.pathname === "` + roundsPath + `outlast-the-lock"`)
 }
 
 // On a wide screen too, a result rests on its story, and nothing gives it away before.
@@ -203,9 +209,9 @@ func TestAResultRestsOnItsStory(t *testing.T) {
 	b.do(chromedp.MouseClickXY(handle.X, handle.Y)) // the arrow keys now move it, and not the playhead
 	b.press(kb.ArrowLeft)
 	b.press(kb.ArrowLeft)
-	b.waitWords("Slow work for 8 s: Sold twice", "You broke it")
+	b.waitWords("Slow work until 8.75 s: Sold twice", "You broke it")
 	g.clickOn(".show-lanes")
-	b.waitWords("You broke it", "Slow work for")
+	b.waitWords("You broke it", "Slow work until")
 	b.waitInViewport(".host .scene-motion .damaged")
 	if b.exists(".host [data-part=overlap]") {
 		t.Error("the boxes mark an overlap that has ended")
@@ -228,32 +234,32 @@ func TestDraggingTheFault(t *testing.T) {
 		t.Helper()
 		b.wait(fmt.Sprintf(`document.querySelector(".strips input").getAttribute("aria-valuetext") === %q`, text))
 	}
-	hears("8.5 s, Sold twice")
+	hears("9.25 s, Sold twice")
 	const state = `JSON.stringify([document.querySelector("#stage").dataset.shown, document.querySelector("#stage").dataset.phase,
 		Object.entries(localStorage).sort(), performance.getEntriesByType("resource").filter(e => e.name.includes("/strips/")).length])`
 	b.waitPaint()
 	before := eval[string](b, state)
 
 	b.tapIn(".handle", 0.9)
-	hears("8.75 s, Sold twice")
+	hears("9.5 s, Sold twice")
 	b.tapIn(".handle", 0.1)
-	hears("8.5 s, Sold twice")
+	hears("9.25 s, Sold twice")
 
 	handle := b.pointIn(".handle", 0.5)
 	b.dispatchTouch(input.DispatchTouchEventTypeTouchStart, handle)
 	for _, x := range []float64{handle.X - 40, handle.X - 100, 10} {
 		b.dispatchTouch(input.DispatchTouchEventTypeTouchMove, point{X: x, Y: handle.Y})
 	}
-	hears("0.25 s, Stock correct")
+	hears("1 s, Stock correct")
 	b.dispatchTouch(input.DispatchTouchEventTypeTouchEnd)
-	b.waitWords("Slow work for 0.25 s: Stock correct", "twice")
+	b.waitWords("Slow work until 1 s: Stock correct", "twice")
 	if b.exists(".strips .overlap") {
 		t.Error("a short delay has two holders")
 	}
 
 	b.press(kb.End)
 	b.press(kb.ArrowLeft)
-	hears("9.25 s, Sold twice")
+	hears("10 s, Sold twice")
 	b.waitInViewport(shownSheet + " .overlap")
 	if after := eval[string](b, state); after != before {
 		t.Errorf("dragging changed the attempt, or made a request:\n%s\n%s", before, after)
@@ -261,13 +267,47 @@ func TestDraggingTheFault(t *testing.T) {
 
 	b.tapOn("#ask-open")
 	b.tapOn("#ask-why") // about the result of the run that was played
-	hears("8.5 s, Sold twice")
+	hears("9.25 s, Sold twice")
 	b.waitForText("#ask-status", "expired")
 
 	// With its details, as an author's rounds open by default, a round still starts with its goal.
 	eval[bool](b, `document.querySelector("#ask-close").click(), document.querySelector("#stage .details").click(), true`)
 	b.wait(`Boolean(document.querySelector("#stage.detailed"))`)
 	b.wait(`document.querySelector(".goals").getBoundingClientRect().top < document.querySelector(".stage-main").getBoundingClientRect().top`)
+}
+
+func TestAWrongCardChangesTheChartInPlace(t *testing.T) {
+	t.Parallel()
+	f, b := serve(t), blankTab(t, screen{width: 390, height: 664, touch: true, reducedMotion: true})
+	b.navigate(f.address + roundsPath[1:] + "outlast-the-lock")
+	waitStage(b)
+	b.tapOn(offeredTap("resource:stock") + " + .tap-offer")
+	b.skipTo("solved")
+	b.waitInViewport(shownSheet + " .handle")
+	b.tapIn(".handle", 0.5)
+	for range 4 {
+		b.press(kb.PageDown)
+	}
+	b.waitWords("Slow work until 5.25 s: Sold twice", "You broke it")
+	eval[bool](b, `window.chartLeft = false, new MutationObserver(() => { chartLeft ||= !document.querySelector("`+shownSheet+`"); })
+		.observe(document.querySelector("#stage"), {attributes: true}), true`)
+	for _, card := range []struct {
+		nth  int
+		edge string
+	}{{1, "8 s"}, {3, "6.5 s"}, {1, "8 s"}} {
+		selector := currentMove(fmt.Sprintf(".repair-card:nth-child(%d)", card.nth))
+		b.tapOn(selector)
+		b.waitInViewport(selector + ".failed .card-watch")
+		b.waitWords("Slow work until 5.25 s: Stock correct\nThis card still fails after "+card.edge, "twice")
+	}
+	if eval[bool](b, "chartLeft") {
+		t.Error("a wrong card took the chart away")
+	}
+	b.tapOn(currentMove(".charted"))
+	b.waitPhase("playing")
+	b.skipTo("missed")
+	b.pickCard(2, "solved")
+	b.waitWords("Slow work until 5.25 s: Stock correct", "fails")
 }
 
 func TestLanesShowTheStoryOfTheLastFault(t *testing.T) {

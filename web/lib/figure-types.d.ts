@@ -73,7 +73,7 @@ interface ScriptState {
   keyboard?: ""; // the last input was a key
   settling?: ""; // a challenge's phase has just changed
   hasStrips?: "";
-  sheet?: "before" | "moved"; // the strips show another run than the attempt
+  sheet?: "before" | "moved" | "picked"; // the strips show another run than the attempt
   blame?: string; // the line and time of the command that failed a check
   exploreFaults?: string;
   exploreGoal?: string;
@@ -102,4 +102,4 @@ export type Command =
   | "share" | "copy" | "params" | "seed" | "tab" | "view" | "tab-step" | "keys" | "play-step" | "show-step"
   | "failure" | "start-over" | "experiment" | "fencing" | "lock" | "row" | "watch-row" | "reopen"
   // a challenge: wasm/stage/challengemoves.go
-  | "card" | "adjust" | "moment" | "challenge" | "result" | "replay" | "try-again" | "solution" | "finish";
+  | "card" | "card-in-place" | "adjust" | "moment" | "challenge" | "result" | "replay" | "try-again" | "solution" | "finish";

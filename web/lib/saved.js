@@ -26,7 +26,6 @@ export const outlineKey = (/** @type {string} */ slug) => `lockstep.outline.${sl
 
 // ---- Keys in sessionStorage ----
 
-export const roundsFinishedKey = "lockstep.rounds-finished";
 export const erasuresKey = "lockstep-erasures";
 export const watchPositionKey = "lockstep-watch";
 /** Written by static/boot/20-keep.js. */

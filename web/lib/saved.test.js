@@ -25,7 +25,6 @@ test("released keys keep their names", () => {
     [saved.codeKey("draft", "exercise=a/b"), "lockstep.draft.exercise=a/b"],
     [saved.proofKey("a/b"), "lockstep.class.proof.a/b"],
     [saved.outlineKey("a"), "lockstep.outline.a"],
-    [saved.roundsFinishedKey, "lockstep.rounds-finished"],
     [saved.erasuresKey, "lockstep-erasures"],
     [saved.leftAddressKey, "lockstep-left"],
     [saved.roomKey(), "lockstep.room.R"],

@@ -72,6 +72,9 @@ func (s *Story) Draw(p *draw.Picture, area draw.Box, t trace.Time, titles bool) 
 			p.Until(min(until, panel.end))
 		}
 		d.storyPanel(panel, box, titles, s.Moved)
+		if s.Copy != nil {
+			d.drawCopy(s.Copy, s.Moved)
+		}
 	}
 	d.name, d.spare = "", maxAxisNumbers
 	d.axis(plot)

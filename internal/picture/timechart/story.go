@@ -28,6 +28,7 @@ type Story struct {
 	// A run is then drawn up to its [FirstOrdersEnd], and needs no answer unless it has stopped.
 	End   trace.Time
 	Moved trace.Time // if it is not 0, a line leads down from the fault that begins or ends then
+	Copy  *Copy      // if it is not nil, an arrow below the lock shows it
 
 	through  trace.Time // the axis reaches at least this time
 	from, to trace.Time

@@ -35,16 +35,7 @@ func wrap(text string, size unit, bold bool, width unit) (lines []string) {
 		if TextWidth(text, size, bold) <= width {
 			return append(lines, text)
 		}
-		cut, previous := 0, rune(0)
-		for i, r := range text {
-			if TextWidth(text[:i], size, bold) > width {
-				break
-			}
-			if i > 1 && r == ' ' && len(text)-i > 3 || previous == '-' || previous == ':' || isHan(r) && isHan(previous) {
-				cut = i
-			}
-			previous = r
-		}
+		cut := lastBreak(text, size, bold, width)
 		if cut == 0 {
 			return nil
 		}
@@ -54,6 +45,36 @@ func wrap(text string, size unit, bold bool, width unit) (lines []string) {
 		lines, text = append(lines, text[:cut]), strings.TrimLeft(text[cut:], " ")
 	}
 	return lines
+}
+
+// lastBreak returns the length of the longest first line of a text that fits a width, or 0.
+func lastBreak(text string, size unit, bold bool, width unit) (cut int) {
+	previous := rune(0)
+	for i, r := range text {
+		if TextWidth(text[:i], size, bold) > width {
+			break
+		}
+		if i > 1 && r == ' ' && len(text)-i > 3 || previous == '-' || previous == ':' || isHan(r) && isHan(previous) {
+			cut = i
+		}
+		previous = r
+	}
+	return cut
+}
+
+// Wrap breaks a paragraph into any number of lines. A word that is too wide gets a line of its own.
+func Wrap(text string, size, width draw.Unit) (lines []string) {
+	for TextWidth(text, size, false) > width {
+		cut := lastBreak(text, size, false, width)
+		if cut == 0 {
+			cut = strings.IndexByte(text, ' ')
+		}
+		if cut <= 0 {
+			break
+		}
+		lines, text = append(lines, text[:cut]), strings.TrimLeft(text[cut:], " ")
+	}
+	return append(lines, text)
 }
 
 // FitsName reports whether a text is short enough to be the name of a row.

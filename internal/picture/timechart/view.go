@@ -244,6 +244,9 @@ func (d *canvas) ticks(from, to trace.Time, y unit, n int) {
 	least := trace.Duration(int64(to-from) * gap / width)
 	major := timeaxis.Step(least)
 	minor := major / 5
+	if d.story && major == trace.Time(2*trace.Second) { // whole seconds, in which a TTL is given
+		minor = major / 2
+	}
 	if int64(minor)*width/int64(to-from) < int64(12*px) {
 		minor = major
 	}

@@ -1,5 +1,6 @@
 // Shows the words and the buttons for the phase that the viewer publishes, and sends it the
 // learner's cards and sliders. See lib/figure-types.d.ts.
+import { changesChart } from "../../lib/cards.js";
 import { all } from "../../lib/dom.js";
 import { emit } from "../../lib/events.js";
 import { queueCommand, setFlag, stateOf, watchState } from "../../lib/figure.js";
@@ -57,7 +58,7 @@ export function setUpMoves() {
     const names = current(".moment-name");
     names.forEach((name, i) => { name.hidden = i !== index; });
     current(".moment-dots i").forEach((dot, i) => dot.classList.toggle("current", i === index));
-    for (const button of current("[data-do=moment]")) {
+    for (const button of current("button[data-do=moment]")) {
       button.setAttribute("aria-disabled", String(index === (button.dataset.arg === "back" ? 0 : names.length - 1)));
     }
   };
@@ -85,7 +86,10 @@ export function setUpMoves() {
       if (misses.size >= missesBeforeHint) showHint(Math.max(shownHint, Math.min(shownHint + 1, lastUnaskedHint())));
     }
     for (const reply of all("[data-reply-to]", stage)) reply.hidden = reply.dataset.replyTo !== attempt;
-    for (const card of all("[data-card]", stage)) card.classList.toggle("failed", misses.has(card.dataset.card));
+    for (const card of all("[data-card]", stage)) {
+      card.classList.toggle("failed", misses.has(card.dataset.card));
+      card.classList.toggle("charted", phase === "missed" && card.dataset.card === attempt && changesChart(card));
+    }
     all(".offered-solution", stage)[0].hidden = misses.size < missesBeforeSolution;
     text.classList.toggle("replied", current(`[data-reply-to][data-in~="${phase}"]:not([hidden])`).length > 0);
     text.classList.toggle("tapped", all(".moves[data-tapped]:not([hidden])", stage).length > 0);
@@ -143,7 +147,7 @@ export function setUpMoves() {
   let lastState = situation();
   watchState(stage, ["phase"], () => {
     const changed = lastState !== situation();
-    if (changed) unmark();
+    if (changed || stateOf(stage).phase === "missed") unmark();
     lastState = situation();
     settle();
     leaveIfFinished();
@@ -174,7 +178,9 @@ export function setUpMoves() {
     if (!emit(stage, "lockstep-move", button, { cancelable: true })) return; // a room takes it as a vote
     unmark();
     button.classList.add("chosen");
-    queueCommand(stage, command, arg());
+    const inPlace = changesChart(button) && !button.matches(".charted"); // a second tap plays it
+    stage.querySelector(".moves:not([hidden]) .charted")?.classList.remove("charted");
+    queueCommand(stage, inPlace ? "card-in-place" : command, arg());
   });
   for (const card of all("[data-card]", stage)) sendOnClick(card, "card", () => `${card.dataset.card} ${card.dataset.of}`);
 

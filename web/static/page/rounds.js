@@ -1,11 +1,11 @@
 // The way into the rounds. This script runs before the first paint, so that a visit to the
 // playground's bare address can go there without showing the shop first. Links to that address
-// lead there directly. A round with ?resume, and the ending, also go to the first unsolved challenge.
+// lead there directly. A round with ?resume also goes to the first unsolved challenge.
 //
 //   data-resumes   on a link lists challenges; it leads to the first unsolved one
 //   data-solves    lists challenges; the element gets data-solved once all are solved
 import { onEvent, onProgress } from "../../lib/events.js";
-import { blockKey, freePlayKey, readLocal, readSession, roundsFinishedKey, writeLocal, writeSession } from "../../lib/saved.js";
+import { blockKey, freePlayKey, readLocal, writeLocal } from "../../lib/saved.js";
 
 /** @param {string | null} names SLUG/ID of each challenge, separated by spaces */
 const firstUnsolved = (names) => names?.split(" ").find((name) => readLocal(blockKey(name, "challenge")) === null);
@@ -23,19 +23,13 @@ const leaveFor = (address) => {
   document.documentElement.hidden = true; // and boot.js loads no viewer
   location.replace(new URL(address, playground ?? location.href));
 };
-/** Reports whether this tab has finished the rounds, which it can do without solving them all. */
-const hasFinished = () => {
-  const finishing = location.search === "?finished";
-  if (finishing) writeSession(roundsFinishedKey, "yes");
-  return finishing || readSession(roundsFinishedKey) !== null;
-};
 
 const challenges = rounds?.getAttribute("content") ?? "";
 const ending = `rounds/${challenges.split("/")[0]}`;
 /** @param {string} address relative to the playground's */
 const isAt = (address) => playground && new URL(address, playground).pathname === location.pathname;
-if (isAt(ending) || (playground && new URLSearchParams(location.search).has("resume"))) {
-  const next = isAt(ending) && hasFinished() ? undefined : firstUnsolved(challenges);
+if (playground && new URLSearchParams(location.search).has("resume")) {
+  const next = firstUnsolved(challenges);
   const destination = next ? `lesson/${next}` : ending;
   if (isAt(destination)) history.replaceState(null, "", location.pathname + location.hash);
   else leaveFor(destination);

@@ -1,6 +1,7 @@
 // Lets the reader drag a challenge's fault, on the stage and in the cells of the ending's table. The
 // server draws every position (server/internal/course/strips), so a drag only swaps pictures.
-import { create } from "../../lib/dom.js";
+import { changesChart } from "../../lib/cards.js";
+import { all, create } from "../../lib/dom.js";
 import { onEvent } from "../../lib/events.js";
 import { setFlag, stateOf, watchState } from "../../lib/figure.js";
 
@@ -9,6 +10,7 @@ import { setFlag, stateOf, watchState } from "../../lib/figure.js";
  * @typedef {object} Frames
  * @property {string} label
  * @property {number} initial
+ * @property {string} [fails]
  * @property {{x: number, said: string, caption: string, svg: string}[]} positions
  */
 
@@ -35,6 +37,9 @@ const load = (url) => {
 /** @param {Element} element */
 const widthInEms = (element) => element.clientWidth / parseFloat(getComputedStyle(element).fontSize);
 
+/** @param {string} address of a card's sheet */
+const startOf = (address) => address.replace(/\d+\/$/, "start/");
+
 /** A story above its strips, with a handle. */
 class Sheet {
   root = create("div", { className: "strips" });
@@ -42,6 +47,8 @@ class Sheet {
   picture = document.createElement("div");
   /** @type {Frames["positions"]} empty until loaded */
   positions = [];
+  /** Says where the shown card fails, if it does. */
+  fails = "";
   /** The address of the sheet, without its layout. */
   address = "";
   /** The address of the reply that is shown or awaited. */
@@ -59,7 +66,8 @@ class Sheet {
     parent.append(this.root);
     this.input.addEventListener("input", () => this.moveTo(this.input.valueAsNumber));
     this.input.addEventListener("keydown", (event) => {
-      if (/^(Arrow|Home|End)/.test(event.key)) event.stopPropagation(); // the player has the same keys
+      const keys = document.body.dataset.room ? /^(Arrow|Home|End)/ : /^(Arrow|Home|End|Page)/; // a clicker sends Page Down
+      if (keys.test(event.key)) event.stopPropagation(); // the player has the same keys
     });
     this.followPointer();
     new ResizeObserver(() => this.show(this.address, true)).observe(this.root);
@@ -86,6 +94,7 @@ class Sheet {
       this.root.removeAttribute("data-moved");
       this.changed("loading");
     }
+    this.root.toggleAttribute("data-swapped", this.positions.length > 0);
     this.address = address;
     this.url = url;
     if (!url) return;
@@ -101,6 +110,7 @@ class Sheet {
     const first = this.opensAt === undefined ? frames.initial : Math.round(this.opensAt * (frames.positions.length - 1));
     const position = this.positions.length === frames.positions.length ? this.input.valueAsNumber : first;
     this.positions = frames.positions;
+    this.fails = frames.fails ?? "";
     this.input.max = String(frames.positions.length - 1);
     this.input.setAttribute("aria-label", frames.label);
     this.draw(position);
@@ -191,19 +201,35 @@ const attachToStage = (stage, hosts) => {
   const goals = [...stage.querySelectorAll(/** @type {"div"} */ (".goal"))];
   const before = stage.querySelector(/** @type {"button"} */ (".show-before"));
   const caption = stage.querySelector(".sheet-answer > b");
+  const fails = stage.querySelector(".sheet-answer > small");
+
+  /** @type {string | undefined} The run of a card whose sheet is shown ahead of its grade. */
+  let picked;
+
+  /** Returns the current challenge, and its repair. A repair is its own. */
+  const round = () => {
+    const index = goals.findIndex(({ dataset }) => dataset.for === stateOf(stage).challenge);
+    const goal = goals[index]?.dataset;
+    const repair = goal?.kind === "break" ? goals[index + 1]?.dataset : goal;
+    return { goal, repair, cards: all(`.moves[data-for="${repair?.for}"] [data-card][data-of="${repair?.for}"]`, stage) };
+  };
 
   /** Returns the address of the shown run's sheet, or "". A break's solution is the start of its repair. */
   const address = () => {
-    const { challenge, shown } = stateOf(stage);
-    const index = goals.findIndex(({ dataset }) => dataset.for === challenge);
-    const goal = goals[index]?.dataset;
-    const repair = goal?.kind === "break" && [goal.solution, goal.winningTaps].includes(shown) && goals[index + 1]?.dataset.strips;
-    if (repair) return `${repair}start/`;
-    if (!goal?.strips) return "";
-    const cards = [...stage.querySelectorAll(`.moves[data-for="${challenge}"] [data-card]`)];
-    const card = cards.findIndex((button) => button.getAttribute("data-card") === shown);
-    if (card >= 0) return `${goal.strips}${card}/`;
-    return shown === goal.run ? `${goal.strips}start/` : "";
+    const { goal, repair, cards } = round();
+    if (!repair?.strips) return "";
+    const shown = picked ?? stateOf(stage).shown;
+    const card = cards.findIndex(({ dataset }) => dataset.card === shown);
+    if (card >= 0) return `${repair.strips}${card}/`;
+    const starts = goal === repair ? [goal.run] : [goal.solution, goal.winningTaps];
+    return starts.includes(shown) ? `${repair.strips}start/` : "";
+  };
+
+  const preloadCards = () => {
+    const { repair, cards } = round();
+    cards.forEach((card, i) => {
+      if (changesChart(card)) load(`${repair.strips}${i}/${sheet.layout()}`);
+    });
   };
 
   let current = "";
@@ -213,27 +239,34 @@ const attachToStage = (stage, hosts) => {
     setFlag(stage, "hasStrips", shown);
     if (before) before.hidden = !shown || current.endsWith("/start/");
   };
+  /** The attempt's answer is about one run. For any other, the page shows the position's caption. */
+  const describe = () => {
+    const isBefore = sheet.address !== current;
+    if (!loaded || !(isBefore || picked || sheet.root.hasAttribute("data-moved"))) {
+      delete stateOf(stage).sheet;
+      return;
+    }
+    if (isBefore) stateOf(stage).sheet = "before";
+    else stateOf(stage).sheet = picked ? "picked" : "moved";
+    caption?.replaceChildren(sheet.positions[sheet.input.valueAsNumber].caption);
+    fails?.replaceChildren(sheet.fails);
+  };
   const sheet = new Sheet(hosts, (state) => {
     if (state !== "moved") {
       loaded = state === "shown";
       reveal();
     }
-    // The attempt's answer is about one run. For any other, the page shows the position's caption.
-    const isBefore = sheet.address !== current;
-    if (loaded && (isBefore || sheet.root.hasAttribute("data-moved"))) {
-      stateOf(stage).sheet = isBefore ? "before" : "moved";
-      caption?.replaceChildren(sheet.positions[sheet.input.valueAsNumber].caption);
-    } else {
-      delete stateOf(stage).sheet;
-    }
+    if (state === "shown") preloadCards();
+    describe();
   });
   let lastChallenge = stateOf(stage).challenge;
   const update = () => {
     if (current !== address()) { // while the run plays, so that the sheet is ready for its result
+      const sameRound = address() !== "" && startOf(address()) === startOf(current);
       current = address();
       before?.setAttribute("aria-pressed", "false");
-      sheet.show(current);
-    } else if (stateOf(stage).sheet && stateOf(stage).challenge !== lastChallenge) {
+      sheet.show(current, sameRound && !document.body.dataset.room);
+    } else if (stateOf(stage).sheet && current === startOf(current) && stateOf(stage).challenge !== lastChallenge) {
       sheet.open(current); // a repair shares its break's sheet, and must start from the damage
     }
     lastChallenge = stateOf(stage).challenge;
@@ -243,10 +276,20 @@ const attachToStage = (stage, hosts) => {
   };
   watchState(stage, ["shown", "challenge", "story"], update);
   update();
+  onEvent(stage, "lockstep-move", (move) => {
+    if (!changesChart(move)) return;
+    picked = move.dataset.card;
+    update();
+  });
+  watchState(stage, ["phase"], () => {
+    picked = undefined;
+    update();
+    describe();
+  });
   before?.addEventListener("click", () => {
     const pressed = before.getAttribute("aria-pressed") !== "true";
     before.setAttribute("aria-pressed", String(pressed));
-    sheet.show(pressed ? current.replace(/\d+\/$/, "start/") : current, true);
+    sheet.show(pressed ? startOf(current) : current, true);
   });
   // Ask explains the run that was played, so the picture returns to it.
   onEvent(document, "lockstep:ask", () => {

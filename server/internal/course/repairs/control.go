@@ -17,8 +17,26 @@ type Control struct {
 	Outcomes []Outcome        // the last one matches every run
 	Edition  string           // equal for the controls that differ only in their words
 
+	Heading string // of its column in the table that ends the rounds; "" for Label
+	Table   *Table // the author's version of that table, or nil
+
 	// Vary returns r with the fault at a position.
 	Vary func(r run.Run, position int) *run.Run
+}
+
+// A Table lists the designs that the ending of the rounds compares.
+type Table struct {
+	Designs []Design // if empty, the start and each round's repair
+	Notes   []string
+}
+
+// MaxDesigns limits a table, each of whose cells is a run at every position of a control.
+const MaxDesigns = 12
+
+// A Design is a named setup of a challenge's scenario.
+type Design struct {
+	Name   string
+	Params []run.Param // in place of the challenge's
 }
 
 // An Outcome names the runs that meet a goal.

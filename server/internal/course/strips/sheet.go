@@ -23,7 +23,7 @@ type Layout struct {
 
 // Layouts holds the sizes that a page can request. strips.js chooses among them.
 var Layouts = map[string]Layout{
-	"short": {Width: 360, Height: 296, stripHeight: 19 * px},
+	"short": {Width: 360, Height: 304, stripHeight: 19 * px},
 	"tall":  {Width: 360, Height: 372, stripHeight: 24 * px},
 	"wide":  {Width: 640, Height: 480, stripHeight: 24 * px, roomy: true},
 }
@@ -44,6 +44,10 @@ type Sheet struct {
 	rows    []Row
 	own     int // the row whose story is drawn
 
+	// All sheets of a challenge's cards have one axis and one size, so that they can replace each other.
+	cards []Row
+	slots int // how many strips there is room for
+
 	// The axis, which Load sets.
 	end trace.Time
 	xs  []draw.Unit // of each position
@@ -56,6 +60,12 @@ const Start = -1
 // compared with the other cards, because their strips would give it away.
 func ForCard(say phrase.Catalog, x *lesson.Challenge, card int, layout Layout) *Sheet {
 	s := &Sheet{words: say, control: x.Control, layout: layout, rows: []Row{{Name: say.Say("chart.story.before"), Run: x.Run}}}
+	for _, c := range x.Cards {
+		s.cards = append(s.cards, Row{Name: c.Name, Run: c.Run})
+	}
+	if s.slots = 2; layout.roomy {
+		s.slots = 1 + len(x.Cards)
+	}
 	if card == Start {
 		return s
 	}
@@ -74,6 +84,14 @@ func (s *Sheet) Load(ctx context.Context, cache *Cache) (err error) {
 		if s.rows[i].strip, err = cache.Get(ctx, s.control, s.rows[i].Run); err != nil {
 			return err
 		}
+		s.end = max(s.end, s.rows[i].strip.end)
+	}
+	for _, card := range s.cards {
+		if strip, err := cache.Get(ctx, s.control, card.Run); err == nil { // the card's own sheet reports an error
+			s.end = max(s.end, strip.end)
+		} else if ctx.Err() != nil {
+			return ctx.Err()
+		}
 	}
 	s.layout.Height -= int(max(s.storyArea().H-maxStoryHeight, 0) / px)
 	s.fitAxis()
@@ -85,6 +103,7 @@ type Frames struct {
 	Label     string  `json:"label"`
 	Initial   int     `json:"initial"`
 	Positions []Frame `json:"positions"`
+	Fails     string  `json:"fails,omitempty"` // where a card still fails
 }
 
 // A Frame is a sheet at one position.
@@ -100,13 +119,16 @@ func (s *Sheet) Frames(o draw.Options) *Frames {
 	frames, own := &Frames{Label: s.control.Label, Initial: s.control.Initial}, s.rows[s.own].strip
 	for i := range own.positions {
 		_, label := own.positions[i].describe(s.words, s.control)
-		value := seconds(s.words, s.control.Values[i])
+		value := seconds(s.words, own.moment(i))
 		frames.Positions = append(frames.Positions, Frame{
 			X:       int(s.xs[i] * 1000 / s.storyArea().W),
 			Said:    s.words.Say("challenge.strips.value", "value", value, "outcome", label),
 			Caption: s.words.Say("challenge.strips.caption."+own.varies(), "fault", s.control.Label, "value", value, "outcome", label),
 			SVG:     string(s.Picture(i, o).SVG()),
 		})
+	}
+	if s.cards != nil && s.own > 0 {
+		frames.Fails = own.describeFailure(s.words, own.zones(s.words, s.control))
 	}
 	return frames
 }
@@ -115,22 +137,22 @@ const (
 	handleHeight = 44 * px
 	stripGap     = 3 * px
 	nameGap      = overhang + 5*px
-	maxNameWidth = 120 * px
+	maxNameWidth = 130 * px
 
 	maxStoryHeight = 295 * px // a story would only add a gap above the strips
 )
 
 // storyArea returns the part of the picture above the strips.
 func (s *Sheet) storyArea() draw.Box {
-	below := handleHeight + 3*px + s.layout.stripHeight/4 + draw.Unit(len(s.rows))*(s.layout.stripHeight+stripGap)
+	below := handleHeight + 3*px + edgeHeight + stripGap + draw.Unit(s.slots)*(s.layout.stripHeight+stripGap)
 	return draw.At(0, 0, draw.Unit(s.layout.Width)*px, draw.Unit(s.layout.Height)*px-below)
 }
 
 // fitAxis chooses one axis for all positions, which leaves room for the names after the strips.
 func (s *Sheet) fitAxis() {
 	own, area, room := s.rows[s.own].strip, s.storyArea(), draw.Unit(0)
-	for _, row := range s.rows {
-		s.end, room = max(s.end, row.strip.end), max(room, min(width(row.Name, nameSize), maxNameWidth))
+	for _, row := range slices.Concat(s.rows, s.cards) {
+		room = max(room, min(width(row.Name, nameSize), maxNameWidth))
 	}
 	for ; ; s.end += s.end/32 + 1 {
 		axis := &timechart.Story{End: s.end}
@@ -148,7 +170,7 @@ func (s *Sheet) story(position int) *timechart.Story {
 	own := s.rows[s.own].strip
 	p := &own.positions[position]
 	tone, _ := p.describe(s.words, s.control)
-	return &timechart.Story{Words: s.words, End: s.end, Moved: p.moments[own.moved], Runs: []timechart.Run{{Events: p.events(), Answer: p.answer, Met: tone == toneGood}}}
+	return &timechart.Story{Words: s.words, End: s.end, Moved: p.moments[own.moved], Copy: own.decidingCopy(), Runs: []timechart.Run{{Events: p.events(), Answer: p.answer, Met: tone == toneGood}}}
 }
 
 // Picture draws the sheet at one position.
@@ -156,7 +178,7 @@ func (s *Sheet) Picture(position int, o draw.Options) *draw.Picture {
 	const always = trace.Time(math.MaxInt64)
 	area, story, xs, x := s.storyArea(), s.story(position), s.xs, s.xs[position]
 	top, pitch := area.Bottom()+stripGap, s.layout.stripHeight+stripGap
-	handleTop := draw.Unit(s.layout.Height-3)*px - handleHeight
+	handleTop := top + draw.Unit(max(len(s.rows), min(s.slots, 2)))*pitch + edgeHeight
 	description, zones := story.Describe(always), make([][]zone, len(s.rows))
 	for i, row := range s.rows {
 		zones[i] = place(row.strip.zones(s.words, s.control), xs, top+draw.Unit(i)*pitch, s.layout.stripHeight)
@@ -184,6 +206,11 @@ func (s *Sheet) Picture(position int, o draw.Options) *draw.Picture {
 	}
 	p.Begin("handle", "", "strip", 0, 0)
 	p.Line("strip-tie", x, top+draw.Unit(len(s.rows))*pitch-stripGap, x, handleTop+handleHeight/2)
+	line := edgeLine{right: area.W}
+	for _, z := range zones[s.own][1:] { // that strip is the lowest
+		e := s.rows[s.own].strip.edges[z.first]
+		line.mark(p, z, e.label(s.words), seconds(s.words, e.at))
+	}
 	drawHandle(p, s.control.Label, x, handleTop, area.W)
 	p.End()
 	return p

@@ -43,8 +43,9 @@ func OnEngine(library *scenario.Library, engine *world.Engine) Player {
 // A Strip is a run at every position of a control. It has no words, so all languages share it.
 type Strip struct {
 	positions []position
-	moved     int        // index of the moment that the slider moves
-	end       trace.Time // of the longest story
+	moved     int          // index of the moment that the slider moves
+	end       trace.Time   // of the longest story
+	edges     map[int]edge // by the position after each
 }
 
 type position struct {
@@ -74,6 +75,7 @@ func Compute(c *repairs.Control, r run.Run, play Player) (*Strip, error) {
 	if !s.findMoved(c) {
 		return nil, fmt.Errorf("%s moves no fault; let the slider set a fault's time or duration, such as faults.0.at", c.Params[0])
 	}
+	s.findEdges()
 	return s, nil
 }
 
@@ -95,6 +97,10 @@ func (s *Strip) findMoved(c *repairs.Control) bool {
 // varies returns "at" if the slider sets when a fault begins, and "for" if it sets how long it lasts.
 // Phrases end in these words.
 func (s *Strip) varies() string { return [...]string{"at", "for"}[s.moved%2] }
+
+// moment returns where a position lies on the time axis. Pages give this number, and not the
+// slider's value, because it is the one to compare with an edge.
+func (s *Strip) moment(position int) trace.Time { return s.positions[position].moments[s.moved] }
 
 // read judges one position, and keeps the events of its story.
 func (s *Strip) read(p *position, c *repairs.Control, events []trace.Event) error {

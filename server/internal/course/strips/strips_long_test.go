@@ -66,14 +66,15 @@ func TestBuiltInStrips(t *testing.T) {
 		)
 		want := map[string]string{
 			"Slow work: Before": slow, "Slow work: Longer TTL": "250ms Stock correct, 7.5s Sold twice", "Slow work: Retry less": "250ms Stock correct, 6s Sold twice",
-			"Crash: Two replicas": crash, "Crash: Fast failover": crash, "Crash: + Sentinel": crash, "Crash: + Watchdog": "125ms Stops",
-			"Pause: Before": slow, "Pause: Renew faster": slow, "Pause: Seven nodes": slow, "Pause: + Watchdog": slow, "Pause: + Sentinel": slow, "Pause: + Redlock": slow,
-			"Pause: Fencing": "250ms Stock correct, 4.5s Rejected", "Pause: + Fencing": "250ms Stock correct, 4.5s Rejected",
+			"Crash: Two replicas": crash, "Crash: Fast failover": crash, "Crash: Before": crash, "Crash: Sentinel": crash, "Crash: + Watchdog": "125ms Stops",
+			"Pause: Before": slow, "Pause: Renew faster": slow, "Pause: Seven nodes": slow, "Pause: + Watchdog": slow, "Pause: Sentinel": slow, "Pause: Redlock": slow,
+			"Pause: Fencing": "250ms Stock correct, 4.5s Rejected", "Pause: Redlock + fencing": "250ms Stock correct, 4.5s Rejected",
+			"Slow work: One Redis": slow, "Crash: One Redis": "125ms Stops", "Pause: One Redis": slow,
+			"Crash: Sentinel + fencing": "125ms Rejected, 2.625s Stock correct", "Pause: Sentinel + fencing": "250ms Stock correct, 4.5s Rejected",
 		}
 		eachSheet(t, builtInGame(t, "en"), cache, Layouts["short"], func(name string, s *Sheet) {
 			got, listed := summary(s.rows[s.own].strip, s.control), want[name]
 			switch {
-			case name == "Crash: Before" && (got == crash || got == "125ms Stops"): // of round 3, and of the table
 			case listed == "" && got != s.control.Values[0].String()+" Stock correct", listed != "" && got != listed:
 				t.Errorf("%s: %s", name, got)
 			}
@@ -111,6 +112,9 @@ func TestBuiltInStrips(t *testing.T) {
 					if strings.Contains(frame.SVG, "ruined-tag") != (tone == toneBad) || strings.Contains(frame.SVG, s.words.Say("chart.story.sales-stop")) != (tone == toneStopped) {
 						t.Errorf("%s: the story does not agree with the tone %s", name, tone)
 					}
+					if strings.HasPrefix(name, "Crash: Before") && strings.Contains(frame.SVG, ">copy reaches n2<") != (tone == toneGood) {
+						t.Errorf("%s: the copy does not agree with the tone %s", name, tone)
+					}
 					checkLabels(t, name, frame.SVG, s.layout)
 					if lang == "zh" && i == s.control.Initial && !strings.Contains(s.story(i).Describe(math.MaxInt64), s.control.Label) {
 						t.Errorf("%s: the story and the handle have different terms for the fault", name)
@@ -131,7 +135,7 @@ func TestBuiltInStrips(t *testing.T) {
 			if lang != "en" {
 				continue
 			}
-			for text, want := range map[string]int{"at 0.1–4 s": 1, "up to 9.5 s": 2, "✓*": 2, "Rejected": 1, "Stock correct": 1} {
+			for text, want := range map[string]int{"4 s": 1, "10.25 s": 2, "5 s: lock expires": 2, "2.5 s: copy arrives": 1, "✓*": 2, "Rejected": 1, "Stock correct": 1} {
 				if got := strings.Count(svg, ">"+text+"</text>"); got < want {
 					t.Errorf("%q appears %d times, want %d", text, got, want)
 				}

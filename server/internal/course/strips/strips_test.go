@@ -3,6 +3,7 @@ package strips
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -117,9 +118,34 @@ func TestRequestsShareOneComputationAndItsFailure(t *testing.T) {
 	})
 }
 
-func TestASavedTableNeedsNoVariables(t *testing.T) {
-	file := string(File(NewTable(coursetest.Phrases(t, "en"), builtInGame(t, "en")).Picture(Layouts["wide"], false, draw.Options{})))
-	if !strings.Contains(file, ".zone-bad { fill: #") || !strings.Contains(file, ">+ Redlock</text>") {
-		t.Errorf("the file lacks its colors or its rows: %s", file)
+func TestASavedTableStandsAlone(t *testing.T) {
+	file := string(NewTable(coursetest.Phrases(t, "en"), builtInGame(t, "en")).File(draw.Options{}))
+	for _, want := range []string{".zone-bad { fill: #", "which fault?</text>", ">One Redis<", ">Sentinel + fencing<", ">Redis crashes<", "slowed", "the database issues", "Lockstep"} {
+		if !strings.Contains(file, want) {
+			t.Errorf("the file lacks %q", want)
+		}
+	}
+}
+
+func TestACardMovesTheEdgeOnOneAxis(t *testing.T) {
+	x, say := builtInGame(t, "en").Rounds[0].Challenges[1], coursetest.Phrases(t, "en")
+	cache := &Cache{Play: player(t)}
+	for name, layout := range Layouts {
+		var start *Sheet
+		for i, want := range []string{">5 s: lock expires<", ">8 s: lock expires<", ">Watchdog<", ">6.5 s: B acquires the lock<"} {
+			sheet := ForCard(say, x, Start+i, layout)
+			if err := sheet.Load(t.Context(), cache); err != nil {
+				t.Fatal(err)
+			}
+			if start == nil {
+				start = sheet
+			}
+			if !slices.Equal(sheet.xs, start.xs) || sheet.layout != start.layout || sheet.storyArea() != start.storyArea() {
+				t.Errorf("%s: card %d changes the axis or the size", name, Start+i)
+			}
+			if !strings.Contains(string(sheet.Picture(0, draw.Options{}).SVG()), want) {
+				t.Errorf("%s: card %d lacks %s", name, Start+i, want)
+			}
+		}
 	}
 }

@@ -83,14 +83,17 @@ func drawLabels(p *draw.Picture, zones []zone, mark func(zone) string) {
 func (s *Strip) describeZones(say phrase.Catalog, c *repairs.Control, name string, zones []zone) string {
 	var sentences []string
 	for _, z := range zones {
+		if e := s.edges[z.first]; e.cause != "" {
+			sentences = append(sentences, say.Say("chart.story.sentence", "what", e.label(say)))
+		}
 		sentences = append(sentences, say.Say("challenge.strips.zone."+s.varies(),
-			"name", name, "fault", c.Label, "from", seconds(say, c.Values[z.first]), "to", seconds(say, c.Values[z.last]), "outcome", z.label))
+			"name", name, "fault", c.Label, "from", seconds(say, s.moment(z.first)), "to", seconds(say, s.moment(z.last)), "outcome", z.label))
 	}
 	return strings.Join(sentences, " ")
 }
 
-func seconds(say phrase.Catalog, d trace.Duration) string {
-	return say.Say("unit.s", "n", trace.Decimal(int64(d), 6))
+func seconds(say phrase.Catalog, t trace.Time) string {
+	return say.Say("unit.s", "n", trace.Decimal(int64(t), 6))
 }
 
 func width(text string, size draw.Unit) draw.Unit { return timechart.TextWidth(text, size, true) }
