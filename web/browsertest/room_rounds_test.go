@@ -120,7 +120,7 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 	phone.wait(`document.querySelector("#stage").dataset.sheet === "moved"`)
 	h.next("Repair")
 	phone.waitForText(".ballot-status", "Tap a card")
-	phone.wait(`!document.querySelector("#stage").dataset.sheet && document.querySelector(".strips input").getAttribute("aria-valuetext") === "8.5 s, Sold twice"`)
+	phone.wait(`!document.querySelector("#stage").dataset.sheet && document.querySelector(".strips input").getAttribute("aria-valuetext") === "9.25 s, Sold twice"`)
 	phone.enterOn(currentMove(".repair-card"))
 	phone.waitMark(currentMove(".repair-card"), "mine")
 	h.play("Longer TTL", "missed")

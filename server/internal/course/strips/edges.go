@@ -103,10 +103,11 @@ type edgeLine struct{ left, right draw.Unit }
 func (l *edgeLine) mark(p *draw.Picture, z zone, labels ...string) {
 	x := z.box.X - px/2
 	for _, label := range labels {
-		w := width(label, textSize)
-		if left := min(max(x-w/2, 0), l.right-w); left >= l.left {
-			drawText(p, "strip-edge halo mid", left+w/2, z.box.Bottom()+9*px, label)
-			l.left = left + w + 4*px
+		w := timechart.TextWidth(label, textSize, false)
+		if left := min(max(x-w/2, l.left), l.right-w); l.left <= left && left <= x+4*px {
+			p.Rect("edge-ground", draw.At(left, z.box.Bottom()+3*px, w, 13*px), 0) // the handle's line passes behind it
+			drawText(p, "strip-edge mid", left+w/2, z.box.Bottom()+9*px, label)
+			l.left = left + w + 8*px
 			break
 		}
 	}

@@ -137,7 +137,7 @@ const (
 	handleHeight = 44 * px
 	stripGap     = 3 * px
 	nameGap      = overhang + 5*px
-	maxNameWidth = 130 * px
+	maxNameWidth = 148 * px
 
 	maxStoryHeight = 295 * px // a story would only add a gap above the strips
 )

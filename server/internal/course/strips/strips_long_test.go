@@ -156,7 +156,7 @@ func checkLabels(t *testing.T, name, svg string, layout Layout) {
 	var boxes []box
 	for _, m := range label.FindAllStringSubmatch(svg, -1) {
 		class, text := m[1], html.UnescapeString(m[4])
-		size, bold := textSize, !strings.Contains(class, "muted") && !strings.Contains(class, "strip-range") && !strings.Contains(class, "on-") || strings.Contains(class, "zone-label")
+		size, bold := textSize, !strings.Contains(class, "muted") && !strings.Contains(class, "strip-range") && !strings.Contains(class, "strip-edge") && !strings.Contains(class, "on-") || strings.Contains(class, "zone-label")
 		if strings.Contains(class, "finding-text") || strings.Contains(class, "strip-name") {
 			size = nameSize
 		}

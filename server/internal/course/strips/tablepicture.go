@@ -24,7 +24,7 @@ func (t *Table) Picture(layout Layout, interactive bool, o draw.Options) *draw.P
 // draw adds the table to p with its corner at (left, top), and returns its height.
 func (t *Table) draw(p *draw.Picture, layout Layout, left, top draw.Unit) draw.Unit {
 	total := draw.Unit(layout.Width) * px
-	height, gap, nameRoom := 26*px, 6*px, total/4
+	height, gap, nameRoom := 26*px, 6*px, total*27/100
 	if layout.roomy {
 		height, gap = 30*px, 14*px
 	}
