@@ -34,15 +34,6 @@ func planJobs(files []testFile) (jobs []job) {
 	return jobs
 }
 
-// command caches no result, because Go does not see the scripts and programs that these tests start.
-func (j job) command(flags []string) []string {
-	command := slices.Concat([]string{goCommand, "test", "./" + j.folder, "-vet=off", "-count=1", "-timeout=45m", "-run=" + strings.Join(j.patterns, "|")}, flags)
-	if j.computes { // the other jobs have real servers' timeouts to meet
-		return append([]string{"nice", "-n", "5"}, command...)
-	}
-	return command
-}
-
 // runJobs runs one job that computes and one that waits for each processor, even after a failure.
 func runJobs(jobs []job, flags []string) error {
 	errs := make([]error, len(jobs))
@@ -65,9 +56,10 @@ func runJobs(jobs []job, flags []string) error {
 	return errors.Join(errs...)
 }
 
+// run caches no result, because Go does not see the scripts and programs that these tests start.
 func (j job) run(flags []string) error {
-	command := j.command(flags)
-	cmd := exec.Command(command[0], command[1:]...)
+	args := []string{"test", "./" + j.folder, "-vet=off", "-count=1", "-timeout=45m", "-run=" + strings.Join(j.patterns, "|")}
+	cmd := exec.Command(goCommand, append(args, flags...)...)
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("the slow tests of %s failed: %w", j.folder, err)
