@@ -34,7 +34,8 @@ func planJobs(files []testFile) (jobs []job) {
 	return jobs
 }
 
-// runJobs runs one job that computes and one that waits for each processor, even after a failure.
+// runJobs runs every job, even after a failure. Each processor gets a job that computes, and half as
+// many jobs wait beside them, because each of those starts many processes.
 func runJobs(jobs []job, flags []string) error {
 	errs := make([]error, len(jobs))
 	queues := map[bool]chan int{true: make(chan int, len(jobs)), false: make(chan int, len(jobs))}
@@ -42,9 +43,11 @@ func runJobs(jobs []job, flags []string) error {
 		queues[j.computes] <- i
 	}
 	var workers sync.WaitGroup
-	for _, queue := range queues {
+	processors := runtime.GOMAXPROCS(0)
+	width := map[bool]int{true: processors, false: max(processors/2, 1)}
+	for computes, queue := range queues {
 		close(queue)
-		for range runtime.GOMAXPROCS(0) {
+		for range width[computes] {
 			workers.Go(func() {
 				for i := range queue {
 					errs[i] = jobs[i].run(flags)
