@@ -126,8 +126,8 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	c.toggleRow("forgets")
 	c.selectScene("6")()
 	c.presenter.wait(`document.querySelector("[data-room-do=scene][aria-pressed=true]")`)
-	c.pressNextUntil(`document.body.dataset.scene === "7"`)
-	c.selectScene("7")()
+	c.pressNextUntil(`document.body.dataset.scene === "8"`)
+	c.selectScene("8")()
 	c.waitInSync(viewer)
 }
 
