@@ -26,6 +26,7 @@ func TestThePlaygroundLoadsOneViewer(t *testing.T) {
 		viewers.Add(1)
 		r.Header.Set("Cache-Control", "no-store") // so that a second use shows
 	})
+	b.allowErrors("en/no-such-page")
 	b.navigate(f.address + "en/no-such-page")
 	const link = `document.querySelector("main a:last-of-type").pathname`
 	b.wait(link + ` === "` + roundsPath + `outlast-the-lock"`)

@@ -65,14 +65,23 @@ func TestVisibleSourcesDependOnHeight(t *testing.T) {
 		g.waitPaint()
 		visibleCounts := map[int]int{}
 		for range 70 {
-			shown := eval[[]float64](g.tab, `[...document.querySelectorAll("#scene-1 .source")].map(e => e.getBoundingClientRect().height).filter(h => h)`)
-			if running := eval[int](g.tab, `document.querySelectorAll("#scene-1 .source:has(.now)").length`); running > 1 {
-				visibleCounts[len(shown)]++
-				height := eval[float64](g.tab, `document.querySelector("#scene-1 .sources").getBoundingClientRect().height`)
-				if (len(shown) > 1) != (height > 140) {
-					t.Errorf("%dx%d at %s: %d sources share %v px", s.width, s.height, g.text("clock"), len(shown), height)
+			// A step may still be playing, so read everything from one frame.
+			frame := eval[struct {
+				Shown, Running int
+				Height         float64
+				Followed       bool
+			}](g.tab, `({
+				Shown: [...document.querySelectorAll("#scene-1 .source")].filter(e => e.getBoundingClientRect().height).length,
+				Running: document.querySelectorAll("#scene-1 .source:has(.now)").length,
+				Height: document.querySelector("#scene-1 .sources").getBoundingClientRect().height,
+				Followed: document.querySelector("#scene-1 .followed")?.checkVisibility() ?? false,
+			})`)
+			if frame.Running > 1 {
+				visibleCounts[frame.Shown]++
+				if (frame.Shown > 1) != (frame.Height > 140) {
+					t.Errorf("%dx%d at %s: %d sources share %v px", s.width, s.height, g.text("clock"), frame.Shown, frame.Height)
 				}
-				if len(shown) == 1 && !eval[bool](g.tab, `document.querySelector("#scene-1 .followed").checkVisibility()`) {
+				if frame.Shown == 1 && !frame.Followed {
 					t.Errorf("%dx%d at %s: the visible source is not that of the last event's client", s.width, s.height, g.text("clock"))
 				}
 			}
