@@ -23,7 +23,7 @@ Object.assign(globalThis, {
   document: { addEventListener() {}, body: { dataset: {} }, documentElement: { lang: "en" } },
   WebSocket: class { constructor() { socket = this; } },
 });
-const { connect, onClose } = await import("./socket.js");
+const { connect, onClose } = await import("./static/room/socket.js");
 onClose(console.log);
 for (const code of process.argv.slice(2)) {
   connect();
@@ -40,9 +40,15 @@ func TestPageExplainsCloseCodes(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
+	if err := os.CopyFS(filepath.Join(dir, "lib"), os.DirFS("../../web/lib")); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.MkdirAll(filepath.Join(dir, "static", "room"), 0o700); err != nil {
+		t.Fatal(err)
+	}
 	for name, text := range map[string]string{
-		"package.json": `{"type":"module"}`, "dom.js": `export const role = "view";`,
-		"socket.js": string(module), "main.js": closeScript,
+		"package.json": `{"type":"module"}`, "static/room/dom.js": `export const role = "view";`,
+		"static/room/socket.js": string(module), "main.js": closeScript,
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
