@@ -17,6 +17,7 @@ import (
 const closeScript = `
 let socket;
 Object.assign(globalThis, {
+  window: globalThis,
   addEventListener() {},
   dispatchEvent() {},
   location: { href: "http://lockstep.test/" },
