@@ -72,7 +72,7 @@ func TestOverviewPrecedesTheNumberedLessons(t *testing.T) {
 	for _, tt := range []struct{ page, pattern, want string }{
 		{"/en/", `id="start" href="([^"]+)"`, "lesson/locks-in-ten-minutes"},
 		{"/en/", listed, "a z"},
-		{"/en/progress", listed, "a z"},
+		{"/en/progress", listed, "locks-in-ten-minutes a z"},
 		{"/en/lesson/locks-in-ten-minutes", next, "a"},
 		{"/en/lesson/a", next, "z"},
 		{"/en/lesson/z", next, ""},

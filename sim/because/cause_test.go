@@ -69,7 +69,7 @@ func TestCauses(t *testing.T) {
 		{"clock-jump", "node-clock A n3, cut A n4 n5"},
 		{"restart-empty", "crash A n3, cut A n4 n5"},
 		{"failover", "promote A n2"},
-		{"planned-failover", "split-brain A n2"},
+		{"planned-failover", "split-brain A+n1 n2"},
 		{"habit-one-copy", "promote A n3"},
 		{"S11.F+", "moved A n2, watchdog.not-copied A n2, outlast A n2"},
 		{"paused-writer", "pause A c1"},
