@@ -27,17 +27,17 @@ var rules = []rule{
 	},
 	{
 		name: "the exercises", tests: "server/internal/course/grading",
-		inputs: checker + " server/internal/course/grading sim/goal lessons/code lessons/scenarios lessons/*.en.md",
+		inputs: checker + analysis + " server/internal/course/grading sim/goal lessons/code lessons/scenarios lessons/*.en.md",
 	},
 	{
 		name: "the search for failures", tests: "server/internal/checking/explore server/cli/explore_* server/cli/lockout_*",
-		inputs: checker + " server/internal/checking/explore server/cli/explore* sim web/verdict lessons/scenarios lessons/phrases/explore.*",
+		inputs: checker + analysis + " server/internal/checking/explore server/cli/explore* sim web/verdict lessons/scenarios lessons/phrases/explore.*",
 	},
 	{
 		name: "the checker",
 		tests: `server/internal/checking server/internal/program server/cli/check_* server/cli/driver_* server/cli/inference_*
 			server/cli/libraries_* server/cli/production_locks_* server/cli/read_write_shapes_* server/cli/redis_clients_*`,
-		inputs: checker + " lessons/code",
+		inputs: checker + analysis + " lessons/code",
 	},
 }
 
@@ -48,9 +48,12 @@ const (
 		lessons/code/fault* lessons/code/files_test.go lessons/code/java_test.go lessons/code/postgres_test.go
 		lessons/code/pod* lessons/code/testdata/callers/*.*`
 
+	// These judge a trace, whichever language the lock is written in.
+	analysis = " internal/analysis sim/check sim/because"
+
 	checker = `server/internal/checking/*check server/internal/checking/lockfinder server/internal/checking/faultsweep
-		server/internal/checking/journeytest server/internal/program sim/internal/observer sim/redis sim/check
-		internal/analysis server/cli/check* server/cli/driver* server/cli/program* server/cli/testdata/cases
+		server/internal/checking/journeytest server/internal/program sim/internal/observer sim/redis
+		server/cli/check* server/cli/driver* server/cli/program* server/cli/testdata/cases
 		server/cli/testdata/drivers server/cli/testdata/first-tries server/cli/testdata/guesses.txtar
 		server/cli/testdata/libraries lessons/phrases/check* lessons/phrases/driver*`
 )

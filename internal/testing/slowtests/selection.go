@@ -37,7 +37,7 @@ func selectTests(files []testFile, changed []string) (selected []testFile, leftO
 		}
 		if i := slices.Index(f.patterns, faultsTest); i >= 0 && f.tag == "samples" && !anyMatches(sharedBySamples, changed) {
 			f.patterns = slices.Concat(f.patterns[:i], faultPatterns(changed), f.patterns[i+1:])
-			leftOut = append(leftOut, "TestFaults on the other lessons' samples")
+			leftOut = append(leftOut, "TestFaults on the samples that were not edited")
 		}
 		selected = append(selected, f)
 	}
@@ -52,6 +52,9 @@ func selectTests(files []testFile, changed []string) (selected []testFile, leftO
 // faultsTest has a subtest LANGUAGE/FOLDER/FILE for each sample, and LANGUAGE/control/NAME.
 const faultsTest = "^TestFaults$"
 
+// simulatedOnly is code that no lesson shows as a sample.
+const simulatedOnly = "lessons/code/exercises lessons/code/drivers"
+
 var sampleFolder = regexp.MustCompile(`^lessons/code/(?:testdata/callers/)?([\w-]+)/`)
 
 // faultPatterns selects the subtests of faultsTest for the lessons whose samples have changed.
@@ -59,7 +62,7 @@ func faultPatterns(changed []string) (patterns []string) {
 	for _, file := range changed {
 		folder := sampleFolder.FindStringSubmatch(file)
 		switch {
-		case folder == nil:
+		case folder == nil, matches(simulatedOnly, file):
 		case path.Ext(file) == ".java": // Java samples use each other's classes
 			patterns = append(patterns, faultsTest+"/^java$")
 		default:

@@ -39,7 +39,8 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 		"server/internal/checking/lockcheck/probe.go":              {checks, languages, exercises},
 		"server/internal/sandbox/server.go":                        {languages},
 		"server/cli/inference_test.go":                             {checks},
-		"go.sum":                                                   {checks, languages, exercises, samples, faults},
+		"internal/analysis/diagnosis/watchdog.go":                  {checks, exercises},
+		"go.sum": {checks, languages, exercises, samples, faults},
 	} {
 		selected, leftOut := selectTests(files, []string{changed})
 		runs := make(map[string]bool)
