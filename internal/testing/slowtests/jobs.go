@@ -34,26 +34,26 @@ func planJobs(files []testFile) (jobs []job) {
 	return jobs
 }
 
-// runJobs runs every job, even after a failure. Each processor gets a job that computes, and half as
-// many jobs wait beside them, because each of those starts many processes.
+// runJobs runs every job, even after a failure. Half of the processors start with the jobs that
+// compute, and half with those that wait. More jobs at once would starve the tests that have deadlines.
 func runJobs(jobs []job, flags []string) error {
 	errs := make([]error, len(jobs))
 	queues := map[bool]chan int{true: make(chan int, len(jobs)), false: make(chan int, len(jobs))}
 	for i, j := range jobs {
 		queues[j.computes] <- i
 	}
+	close(queues[true])
+	close(queues[false])
 	var workers sync.WaitGroup
-	processors := runtime.GOMAXPROCS(0)
-	width := map[bool]int{true: processors, false: max(processors/2, 1)}
-	for computes, queue := range queues {
-		close(queue)
-		for range width[computes] {
-			workers.Go(func() {
+	for worker := range runtime.GOMAXPROCS(0) {
+		workers.Go(func() {
+			computes := worker%2 == 0
+			for _, queue := range []chan int{queues[computes], queues[!computes]} {
 				for i := range queue {
 					errs[i] = jobs[i].run(flags)
 				}
-			})
-		}
+			}
+		})
 	}
 	workers.Wait()
 	return errors.Join(errs...)
