@@ -236,8 +236,15 @@ func TestDraggingTheFault(t *testing.T) {
 	}
 	hears("9.25 s, Sold twice")
 	const state = `JSON.stringify([document.querySelector("#stage").dataset.shown, document.querySelector("#stage").dataset.phase,
-		Object.entries(localStorage).sort(), performance.getEntriesByType("resource").filter(e => e.name.includes("/strips/")).length])`
+		Object.entries(localStorage).sort(), requested.filter(url => url.includes("/strips/"))])`
 	b.waitPaint()
+	// Requests count when they start, because the other cards' sheets may still be on their way.
+	eval[bool](b, `{
+		const send = fetch;
+		window.requested = [];
+		window.fetch = (url, options) => (requested.push(String(url)), send(url, options));
+		true
+	}`)
 	before := eval[string](b, state)
 
 	b.tapIn(".handle", 0.9)
