@@ -163,9 +163,9 @@ terms:
   - id: attempt
     lesson: using-a-library
     except_in: [patterns]
-    en: {name: attempt, forms: [attempts], means: "One round of acquiring a lock: the client sends a request to each node and counts the replies."}
-    ms: {name: cubaan, means: "Satu pusingan untuk memperoleh kunci: klien menghantar permintaan kepada setiap nod dan mengira balasannya."}
-    zh: {name: 尝试, sort: chang shi, means: "一轮加锁过程：向每个节点发送请求，再统计响应。"}
+    en: {name: attempt, forms: [attempts], means: "One try at acquiring a lock: the client sends a request to each node and counts the replies."}
+    ms: {name: cubaan, means: "Satu usaha untuk memperoleh kunci: klien menghantar permintaan kepada setiap nod dan mengira balasannya."}
+    zh: {name: 尝试, sort: chang shi, means: "一次加锁过程：向每个节点发送请求，再统计响应。"}
 
   - id: retry-delay
     lesson: using-a-library#four-numbers

@@ -18,7 +18,7 @@ explore.not-checked: "Runs whose rate limit could not be checked: {n} of {runs}.
 explore.not-checked.noted: "Runs that could not be checked: {n} of {runs}."
 explore.incomplete: "{n} of the runs had not finished when a limit stopped them."
 explore.inconclusive: "The rules were not checked. Use lockstep run to see why the run is incomplete."
-explore.first-rounds: "The program repeats its work, so the search covered only its first rounds."
+explore.first-rounds: "The program repeats its work, so the search covered only its first cycles."
 explore.errors: "In {n} of the runs the program threw an exception, hung or never did its work. To find one, run lockstep explore with --goal 'outcome(error)'."
 explore.no-proof: "This is not a proof: other faults or timings may still cause a failure."
 explore.no-claim: "The lock does not claim to prevent this."

@@ -18,7 +18,7 @@ explore.not-checked: "Larian yang had kadarnya tidak dapat disemak: {n} daripada
 explore.not-checked.noted: "Larian yang tidak dapat disemak: {n} daripada {runs}."
 explore.incomplete: "{n} daripada larian itu dihentikan oleh had sebelum selesai."
 explore.inconclusive: "Peraturan tidak disemak. Gunakan lockstep run untuk melihat sebab larian ini tidak lengkap."
-explore.first-rounds: "Program ini mengulangi kerjanya, jadi carian hanya meliputi beberapa pusingan pertama."
+explore.first-rounds: "Program ini mengulangi kerjanya, jadi carian hanya meliputi beberapa kitaran pertama."
 explore.errors: "Dalam {n} daripada larian itu, program melontar pengecualian, tergantung atau tidak melakukan kerjanya. Untuk mencari salah satunya, jalankan lockstep explore dengan --goal 'outcome(error)'."
 explore.no-proof: "Ini bukan bukti: kegagalan atau pemasaan lain mungkin masih menimbulkan masalah."
 explore.no-claim: "Kunci ini tidak menjamin bahawa hal ini dapat dielakkan."

@@ -3,7 +3,7 @@
 figure.clock: "virtual time"
 figure.clock.about: "This is the simulation’s clock. Playback slows down for fast events and skips idle time, so 1× is a reading pace, not real time. Speed never changes the result."
 figure.controls: "Playback"
-figure.scrubber: "Timeline"
+figure.scrubber: "Playback bar"
 figure.restart: "Back to the start"
 figure.back: "Step back"
 figure.play: "Play"

@@ -3,7 +3,7 @@
 figure.clock: "masa maya"
 figure.clock.about: "Ini jam simulasi. Main balik memperlahankan peristiwa pantas dan melangkau masa melahu, jadi 1× ialah kelajuan membaca, bukan masa nyata. Kelajuan tidak mengubah hasil."
 figure.controls: "Main balik"
-figure.scrubber: "Garis masa"
+figure.scrubber: "Bar main balik"
 figure.restart: "Kembali ke permulaan"
 figure.back: "Undur selangkah"
 figure.play: "Main"

@@ -3,7 +3,7 @@
 figure.clock: "虚拟时间"
 figure.clock.about: "这是模拟器的时钟。播放时会放慢密集的事件、跳过空闲时段，因此 1× 是便于阅读的速度，并非真实时间。播放速度不影响结果。"
 figure.controls: "播放控制"
-figure.scrubber: "时间轴"
+figure.scrubber: "进度条"
 figure.restart: "回到开头"
 figure.back: "后退一步"
 figure.play: "播放"

@@ -4,7 +4,7 @@ title:
   ms: Penulis yang menunggu serentak bertembung lagi
   zh: 同时退避的写入方再次冲突
 summary:
-  en: Twenty writers update one row by compare-and-set. With exponential backoff and no jitter, the losers of each round retry together.
+  en: Twenty writers update one row by compare-and-set. With exponential backoff and no jitter, the losers always retry together.
   ms: Dua puluh penulis mengemas kini satu baris dengan compare-and-set. Dengan backoff eksponen tanpa jitter, semua yang gagal mencuba semula serentak.
   zh: 20 个写入方用 CAS 更新同一行。只有指数退避而没有抖动时，每一轮的失败者都会同时重试。
 cluster: {single: {}}

@@ -40,7 +40,7 @@ try { await work(); } finally { await (until > Date.now() ? r.pexpire('job', unt
 	for _, tt := range []struct{ name, source, args, outcome, want string }{
 		{"a key per tick", each("if (await claim('cron:' + " + minute + ")) await work();"), "", "ok", "A runs tick 6"},
 		{"a scheduler that polls the clock", polling, "", "ok", "A runs tick 6"},
-		{"a counter per tick, forever", "clearTimeout(stop);\nconst every = 6 * 3600000;\nsetInterval(async () => { if (await r.incr('runs:' + Math.floor(Date.now() / every)) === 1) await work(); }, every);", " --set resources.digest.every=6h", "ok", "kept starting new rounds"},
+		{"a counter per tick, forever", "clearTimeout(stop);\nconst every = 6 * 3600000;\nsetInterval(async () => { if (await r.incr('runs:' + Math.floor(Date.now() / every)) === 1) await work(); }, every);", " --set resources.digest.every=6h", "ok", "kept starting new cycles"},
 		{"a timer that fires early", "for (let n = 1; n < 4; n++) { await sleep(id === 'A' && n === 2 ? 58000 : 60000);\nif (await claim('cron:' + Math.round(Date.now() / 60000))) await work(); }", "", "ok", "A runs tick 4"},
 		{"a delay after the claim", each("if (await claim('cron:' + " + minute + ")) { if (Date.now() % 120000 < 60000) await sleep(70000); await work(); }"), "", "ok", "A runs tick 3"},
 		{"a pause after the claim, with a heartbeat", "setInterval(() => {}, 1000);\n" + each("if (await r.sadd('ran', "+minute+")) await work();"), pause, "ok", "A runs tick 2"},

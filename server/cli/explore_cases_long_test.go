@@ -19,7 +19,7 @@ func TestExploreReportedPrograms(t *testing.T) {
 	}{
 		{"busy.js", []string{"--budget", "100"}, exitFailed, []string{"A pauses for", "charged twice", "A acquired the lock at line 9."}},
 		{"every-minute.js", []string{"--budget", "100"}, exitFailed, []string{"A pauses for", "charged twice", "A acquired the lock at line 10."}},
-		{"every-minute.js", []string{"--budget", "20", "--set", "resources.invoice-42.guard=unique-constraint"}, exitOK, []string{"only its first rounds"}},
+		{"every-minute.js", []string{"--budget", "20", "--set", "resources.invoice-42.guard=unique-constraint"}, exitOK, []string{"only its first cycles"}},
 		{"look-then-delete.js", []string{"--goal", "violated(foreign-release)"}, exitFailed,
 			[]string{"just after n1 handles its get request", "A deleted B’s key on n1.", "A sent that DEL at line 11."}},
 	} {

@@ -23,7 +23,7 @@ func TestVerdictsOfReportedCases(t *testing.T) {
 		{"programs/logs-and-skips.js", "error", "A printed an error at line 12: TypeError", "Call work()"},
 		{`programs/look-then-delete.js --action {"at":"0s","delay":{"msg":"A/1/del>n1","by":"3700ms"}}`, "stuck", "A deleted B’s key on n1.", "iolations:"},
 		{"programs/busy.js", "ok", "B reported this at line 9: Error: the till is in use.", "exception"},
-		{"programs/every-minute.js", "ok", "A and B kept starting new rounds", "hangs"},
+		{"programs/every-minute.js", "ok", "A and B kept starting new cycles", "hangs"},
 		{"reports/peek-by-locking.js --world reports/pair.yaml --set clients.B.start=10ms --set network.latency=2ms", "stuck", "B held lock:job just as A asked for it", "Call work()"},
 		{"reports/replicas-as-nodes.yaml", "stuck", "n2 and n3 are read-only replicas", "split"},
 		{"reports/replicas-as-nodes.yaml --set clients.B.start=30s", "stuck", "n2 and n3 are read-only replicas", "iolations:"},

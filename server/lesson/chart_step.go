@@ -31,12 +31,12 @@ func (c *compiler) readChartStep(s *Scene, v strictyaml.Value) error {
 func (s *Scene) addChartStep() error {
 	if s.chart == nil {
 		if s.openOn == openOnChart {
-			return s.at.errorf("the scene opens on its chart, but has none; add chart with a caption, or remove open")
+			return s.at.errorf("the scene opens on its time chart, but has none; add chart with a caption, or remove open")
 		}
 		return nil
 	}
 	if len(s.Stops) == 0 {
-		return s.chart.at.Errorf("the chart follows the scene's last stop; add stops, such as [%s]", exampleStop)
+		return s.chart.at.Errorf("the time chart follows the scene's last stop; add stops, such as [%s]", exampleStop)
 	}
 	last := s.Stops[len(s.Stops)-1].At
 	s.chart.At = last + 1
@@ -78,9 +78,9 @@ func (f *figure) checkChartStep() error {
 	switch s := f.scene; {
 	case s.chart == nil:
 	case s.Compare != nil || depiction.Choose(&f.events[0], string(s.Detail)).Charted:
-		return s.chart.at.Errorf("the scene is drawn as a chart from its start; remove this key")
+		return s.chart.at.Errorf("the scene is drawn as a time chart from its start; remove this key")
 	case !s.Detail.Simple():
-		return s.chart.at.Errorf("the full picture has no chart; add detail: keys, or remove this key")
+		return s.chart.at.Errorf("the full picture has no time chart; add detail: keys, or remove this key")
 	case s.chart.At-1 == f.end():
 		return s.chart.at.Errorf("the last stop is at the very end of the run, so nothing can follow it; move that stop before %v", trace.Duration(f.end()))
 	}

@@ -128,11 +128,11 @@ func (p *Predict) markRightAnswer(at location, f *figure) error {
 		return at.errorf("the prediction is at %v, but its scene ends at %v", trace.Duration(p.At), trace.Duration(end))
 	}
 	if p.Scene.openOn == openOnChart {
-		return at.errorf("the scene opens on its chart, which would give the answer away; remove its key open, or this prediction")
+		return at.errorf("the scene opens on its time chart, which would give the answer away; remove its key open, or this prediction")
 	}
 	chart := p.Scene.chartTime()
 	if chart > 0 && p.At >= chart-1 {
-		return at.errorf("the scene's chart would give the answer away; add a stop after %v that shows it", trace.Duration(p.At))
+		return at.errorf("the scene's time chart would give the answer away; add a stop after %v that shows it", trace.Duration(p.At))
 	}
 	right, otherwise := 0, -1
 	for i := range p.Answers {

@@ -47,7 +47,7 @@ func TestOutcome(t *testing.T) {
 	}
 }
 
-// The retry delay is 200 ms and the node timeout 50 ms, so a retry round takes 300 ms. After a
+// The retry delay is 200 ms and the node timeout 50 ms, so a retry cycle takes 300 ms. After a
 // longer wait the outcome is "stuck", unless a holder is making progress.
 func TestStuck(t *testing.T) {
 	asks := func(who string) *traceBuilder { return newTrace(trace.LockToken).phase(who, trace.PhaseAsk, 1) }

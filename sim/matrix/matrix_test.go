@@ -97,7 +97,7 @@ func TestKnownOutcomes(t *testing.T) {
 		{"S7", "K", "K", "broken", "a consensus lease expires too"},
 		{"S7", "KF", "KF", "guarded", "the store rejects the stale token"},
 		{"S19", "B", "G-", "broken", "the key expires before the first renewal"},
-		{"S20", "D", "H", "ok", "it loses at most one retry round"},
+		{"S20", "D", "H", "ok", "it loses at most one retry cycle"},
 		{"S10", "A", "E", "broken", "the single node comes back empty"},
 		{"S10", "F", "F", "broken", "the replica lacks the key"},
 		{"S10", "G", "G", "ok", "four of five nodes still have the key"},
@@ -106,7 +106,7 @@ func TestKnownOutcomes(t *testing.T) {
 		{"S13", "G", "G", "ok", "four of five nodes still have the key"},
 		{"S15", "G", "G", "broken", "the third node's key has expired"},
 		{"S16", "G", "G", "ok", "four of five nodes still have the key"},
-		{"S21", "G", "G", "ok", "it loses one retry round"},
+		{"S21", "G", "G", "ok", "it loses one retry cycle"},
 		{"S25", "G", "G-", "broken", "one node has two votes"},
 	} {
 		for _, v := range order[slices.Index(order, row.from) : slices.Index(order, row.to)+1] {

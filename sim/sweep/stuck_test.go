@@ -8,7 +8,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// stuck reports whether some client waited for longer than one retry round while no
+// stuck reports whether some client waited for longer than one retry cycle while no
 // holder was making progress.
 func stuck(events []trace.Event) bool {
 	for i := range events[0].Clients {
@@ -63,7 +63,7 @@ func waited(events []trace.Event, c *trace.ClientInfo) bool {
 	return false
 }
 
-// allowance is how long a retry round may take beyond its retry delay and first timeout.
+// allowance is how long a retry cycle may take beyond its retry delay and first timeout.
 func allowance(c *trace.ClientInfo, requests, failures int) trace.Duration {
 	d := c.NodeTimeout
 	if failures < 2 && requests > 1 {
@@ -80,7 +80,7 @@ func violated(events []trace.Event, rule string) bool {
 }
 
 // metOrphan reports whether a node refused a lock after it was left with an orphaned key. Only
-// then can a wait shorter than a retry round make the run stuck.
+// then can a wait shorter than a retry cycle make the run stuck.
 func metOrphan(events []trace.Event) bool {
 	first := slices.IndexFunc(events, func(e trace.Event) bool { return e.Rule == trace.RuleOrphanKey })
 	return first >= 0 && slices.ContainsFunc(events[first:], func(e trace.Event) bool {

@@ -75,9 +75,9 @@ func TestThrowingBecauseTheLockIsTaken(t *testing.T) {
 func TestPeriodicWorkers(t *testing.T) {
 	const round = "async function round() {" + tryLock + "if (got) { await work();" + unlock + "} }"
 	runVerdictCases(t, []verdictCase{
-		{"hourly", redis + round + "setInterval(round, 3600e3)", "", "ok", "kept starting new rounds"},
-		{"daily", redis + round + "setInterval(round, 86400e3)", "", "ok", "kept starting new rounds"},
-		{"a loop", redis + round + "for (;;) { await round(); await sleep(3600e3) }", "", "ok", "kept starting new rounds"},
+		{"hourly", redis + round + "setInterval(round, 3600e3)", "", "ok", "kept starting new cycles"},
+		{"daily", redis + round + "setInterval(round, 86400e3)", "", "ok", "kept starting new cycles"},
+		{"a loop", redis + round + "for (;;) { await round(); await sleep(3600e3) }", "", "ok", "kept starting new cycles"},
 		{"a forgotten timer", redis + longLock + "await work();" + unlock + "setInterval(() => {}, 3600e3)", "", "ok", "one at a time"},
 		{"rounds that stop", redis + round + "await round(); await round(); setInterval(() => {}, 3600e3)", "", "ok", "B gave up"},
 	})
