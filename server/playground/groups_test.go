@@ -71,11 +71,11 @@ func TestInvalidEntriesAreSkipped(t *testing.T) {
 		{"unknown and known scenario", group + "    scenarios: [elsewhere, one]\n", `playground.yaml:5: groups.a.scenarios.0: "elsewhere": unknown scenario; available: one`, []string{"a"}},
 		{"twice", group + "    scenarios: [one, one]\n", `playground.yaml:5: groups.a.scenarios.1: "one": listed twice; remove one entry`, []string{"a"}},
 		{"twice, in two groups", group + "    scenarios: [one]" + strings.Replace(bad, "{en: B}", "{en: B, ms: B, zh: B}", 1), `playground.yaml:6: groups.b.scenarios.0: "one": listed twice; remove one entry`, []string{"a"}},
-		{"invalid and valid group", group + "    scenarios: [one]" + bad, `playground.yaml:6: groups.b.title: "ms" is missing`, []string{"a"}},
+		{"invalid and valid group", group + "    scenarios: [one]" + bad, `playground.yaml:6: groups.b.title: "ms" and "zh" are missing`, []string{"a"}},
 		{"two errors", group + "    scenarios: [elsewhere]" + bad, `playground.yaml:5: groups.a.scenarios.0: "elsewhere": unknown scenario; available: one`, []string{""}},
 		{"bidirectional override", strings.Replace(group, "zh: A", `zh: "\u202eA"`, 1) + "    scenarios: [one]\n", `playground.yaml:3: groups.a.title.zh: "\u202eA": \u202e is an invisible character; remove it`, []string{""}},
 		{"no groups", "things: []\n", `playground.yaml:1: unknown key "things"; available: groups, rounds, unlisted`, []string{""}},
-		{"untranslated", "groups:\n  - {id: a, title: {en: A}, about: {en: A, ms: A, zh: A}, scenarios: [one]}\n", `playground.yaml:2: groups.a.title: "ms" is missing`, []string{""}},
+		{"untranslated", "groups:\n  - {id: a, title: {en: A}, about: {en: A, ms: A, zh: A}, scenarios: [one]}\n", `playground.yaml:2: groups.a.title: "ms" and "zh" are missing`, []string{""}},
 	} {
 		groups, err := Groups(fstest.MapFS{File: {Data: []byte(row.text)}}, singleScenarioLibrary(t))
 		if err == nil || err.Error() != row.want {

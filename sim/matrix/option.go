@@ -3,6 +3,7 @@ package matrix
 import (
 	"strings"
 
+	"lockstep/internal/flowyaml"
 	"lockstep/sim/strictyaml"
 )
 
@@ -51,22 +52,9 @@ func (o *optionCollector) add(v strictyaml.Value, path ...string) {
 	if err == nil {
 		return
 	}
-	name, value := strings.Join(path, "."), flowYAML(v)
-	if existing, ok := o.variant.Find(name); ok && flowYAML(existing) == value {
+	name, value := strings.Join(path, "."), flowyaml.Format(v)
+	if existing, ok := o.variant.Find(name); ok && flowyaml.Format(existing) == value {
 		return
 	}
 	o.found = append(o.found, Option{strings.TrimPrefix(name, "lock."), value})
-}
-
-// flowYAML formats a value as one line of flow-style YAML.
-func flowYAML(v strictyaml.Value) string {
-	if text, err := v.Text(); err == nil {
-		return text
-	}
-	var parts []string
-	if v.Each("", func(v strictyaml.Value) error { parts = append(parts, flowYAML(v)); return nil }) == nil {
-		return "[" + strings.Join(parts, ", ") + "]"
-	}
-	_ = v.Entries("", func(name string, v strictyaml.Value) error { parts = append(parts, name+": "+flowYAML(v)); return nil })
-	return "{" + strings.Join(parts, ", ") + "}"
 }

@@ -153,12 +153,20 @@ func (v Value) Fields(known map[string]Reader, required ...string) error {
 			return err
 		}
 	}
+	var missing []string
 	for _, want := range required {
 		if !slices.ContainsFunc(v.keys, func(k key) bool { return k.name == want }) {
-			return v.Errorf("%q is missing", want)
+			missing = append(missing, strconv.Quote(want))
 		}
 	}
-	return nil
+	switch n := len(missing); n {
+	case 0:
+		return nil
+	case 1:
+		return v.Errorf("%s is missing", missing[0])
+	default:
+		return v.Errorf("%s and %s are missing", strings.Join(missing[:n-1], ", "), missing[n-1])
+	}
 }
 
 // Entries calls read for each entry of a mapping, in file order. The example appears in the
