@@ -118,7 +118,7 @@ func (c *content) loadGroups(data dataFlag) {
 
 // loadTalks keeps the valid talks. The tests have checked the built-in ones.
 func (c *content) loadTalks(data dataFlag) {
-	list, err := talks.Load(lessons.FS, c.tree)
+	list, err := talks.Load(lessons.FS, c.tree, c.course)
 	for _, t := range list {
 		if !t.BuiltIn {
 			if invalid := t.Check(c.course); invalid != nil {

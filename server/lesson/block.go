@@ -23,7 +23,7 @@ type Block struct {
 	Folded bool // it is inside a "Going deeper" fold
 
 	// Part is the parsed block: a *Scene, *Source, *Predict, *Quiz, *Challenge, *Exercise,
-	// *Code, *Note or *Decision.
+	// *Code, *Note or *Decision. A talk's demo and round blocks have internal types.
 	Part any
 
 	structure string // the content that all translations must share
@@ -73,6 +73,7 @@ func (s localizer) Say(key string, args ...string) string { return s.phrases.Say
 func (c *compiler) compileBlock(doc *ast.Document, n *ast.FencedCodeBlock) {
 	at, content, kind := c.at(n), n.Lines().Value(c.source), string(n.Language(c.source))
 	if !c.isBlock(n) {
+		c.warnOfTalkBlock(n, kind)
 		return
 	}
 	if line := innerFence(content); line > 0 {
@@ -88,8 +89,11 @@ func (c *compiler) compileBlock(doc *ast.Document, n *ast.FencedCodeBlock) {
 		doc.RemoveChild(doc, n)
 	default:
 		read := blockReaders[kind]
+		if read == nil && c.lesson.Talk != nil {
+			read = talkReaders[kind]
+		}
 		if read == nil {
-			c.report(at.errorf("unknown block %q; %s; to show it as code, label it text", kind, strictyaml.Suggest(kind, blockKinds())))
+			c.report(at.errorf("unknown block %q; %s; to show it as code, label it text", kind, strictyaml.Suggest(kind, c.blockKinds())))
 			c.sceneFailed = true
 			return
 		}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/server/internal/course/deck"
 	"lockstep/server/internal/course/goaltext"
 	"lockstep/server/internal/course/handover"
 	"lockstep/server/internal/course/repairs"
@@ -60,6 +61,9 @@ type Challenge struct {
 
 	// Replies say why first taps lose. No two cover the same tap.
 	Replies []tapreply.Reply
+
+	// Notes are for the presenter of a room that plays the challenge in a round.
+	Notes deck.RoundNotes
 
 	// NextHolder names a client whose lock the learner's actions must leave alone when they are
 	// repeated while it holds the lock. It is "" if the challenge has no such rule.
@@ -137,6 +141,7 @@ func (c *compiler) challengeFields(x *Challenge) map[string]strictyaml.Reader {
 		"control":     c.readChallengeControl(x),
 		"most":        strictyaml.Into(&x.Most, parseCount),
 		"hints":       c.inlineList(&x.Hints, "[Look at the clock of n3.]"),
+		"notes":       c.readRoundNotes(&x.Notes),
 		"moments":     x.readMoments,
 		"replies":     c.readReplies(x),
 		"detail":      strictyaml.Into(&x.Detail, scene.ParseDetail),

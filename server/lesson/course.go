@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"lockstep/server/glossary"
+	"lockstep/server/internal/course/deck"
 	"lockstep/server/internal/course/overview"
 	"lockstep/server/internal/course/section"
 	"lockstep/sim/run"
@@ -77,6 +78,8 @@ type Lesson struct {
 	LiveDemo  string   // the last of them, or ""
 
 	IsRounds bool // the playground plays its challenges in a row, and the course does not list it
+
+	Talk *deck.Talk // nil unless the file is a talk, which the course does not list either
 
 	Sections []section.Section // only if IsRounds is set
 
@@ -203,7 +206,7 @@ func (c *Course) Lessons(lang string) []*Lesson {
 	list := make([]*Lesson, len(c.slugs))
 	var group sync.WaitGroup
 	for i, slug := range c.slugs {
-		if list[i] = cmp.Or(c.lessons[slug][lang], c.original(slug)); list[i].parse != nil {
+		if list[i] = cmp.Or(c.lessons[slug][lang], c.original(slug)); list[i].parse != nil && list[i].Talk == nil {
 			group.Go(list[i].parse)
 		}
 	}
@@ -212,4 +215,7 @@ func (c *Course) Lessons(lang string) []*Lesson {
 }
 
 // isUnnumbered reports whether l is outside the sequence of lessons.
-func (l *Lesson) isUnnumbered() bool { return l.IsReference() || l.IsRounds || l.Slug == overview.Slug }
+func (l *Lesson) isUnnumbered() bool {
+	isPresented := l.IsRounds || l.Talk != nil
+	return isPresented || l.IsReference() || l.Slug == overview.Slug
+}

@@ -31,7 +31,9 @@ func (c *Course) groupByPart() {
 			rank[part] = i
 		}
 		for _, l := range c.lessons[slug] {
-			l.Part, l.LiveDemo, l.LiveDemos = part, c.original(slug).LiveDemo, c.original(slug).LiveDemos
+			if l.Part = part; l.Talk == nil { // a talk's demos come from its text
+				l.LiveDemo, l.LiveDemos = c.original(slug).LiveDemo, c.original(slug).LiveDemos
+			}
 		}
 	}
 	slices.SortStableFunc(c.slugs, func(a, b string) int { return cmp.Compare(rank[c.original(a).Part], rank[c.original(b).Part]) })

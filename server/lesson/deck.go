@@ -75,10 +75,14 @@ func (b *deckBuilder) build(doc *ast.Document) {
 	b.addBlocks(doc, slideSection{heading: b.lesson.Title, counted: true})
 	deck.SetPlaces(b.slides)
 	// An author's edited copy stays positional, because that author's talks count its slides.
-	if isCopyOf(cmp.Or[fs.FS](b.options.BuiltIn, lessons.FS), b.lesson) {
+	// A talk has no released names, so all its slides are named by their places.
+	if b.isTalk() || isCopyOf(cmp.Or[fs.FS](b.options.BuiltIn, lessons.FS), b.lesson) {
 		deck.KeepReleasedNames(b.lesson.Slug, b.slides)
 	}
 }
+
+// isTalk reports whether every paragraph is a note.
+func (b *deckBuilder) isTalk() bool { return b.lesson.Talk != nil }
 
 // addBlocks adds the slides of the document or of a fold, starting in section s.
 func (b *deckBuilder) addBlocks(parent ast.Node, s slideSection) {
@@ -110,6 +114,14 @@ func (b *deckBuilder) addPart(s *slideSection, n *blockNode) {
 		b.addCode(s, deck.Sample, part.Samples[0].Lines)
 	case *Note:
 		s.prose = append(s.prose, passage{kind: deck.Alert, html: b.html(n)})
+	case *deck.DemoBlock:
+		b.add(s, deck.Slide{Kind: deck.Demo, ID: deck.DemoPrefix + part.Name}, b.addPassages(s))
+	case *deck.RoundBlock:
+		b.add(s, deck.Slide{Kind: deck.Round, ID: part.String(), Round: part}, b.addPassages(s))
+	case *Challenge, *Exercise:
+		if b.isTalk() {
+			b.omit(n)
+		}
 	case *Decision:
 		b.omit(n)
 	case *Quiz:
@@ -202,9 +214,11 @@ func (b *deckBuilder) addPassages(s *slideSection) (paragraphs []passage) {
 		case deck.Text:
 			paragraphs = append(paragraphs, p)
 		case deck.Alert: // an aside does not state the section's point
-			b.addParagraphs(s, paragraphs)
-			b.add(s, deck.Slide{Kind: p.kind, Whole: p.html}, nil)
-			paragraphs = nil
+			if !b.isTalk() {
+				b.addParagraphs(s, paragraphs)
+				paragraphs = nil
+			}
+			fallthrough
 		case deck.Image, deck.Quote, deck.List:
 			b.add(s, deck.Slide{Kind: p.kind, Whole: p.html}, paragraphs)
 			paragraphs = nil
@@ -217,7 +231,9 @@ func (b *deckBuilder) addPassages(s *slideSection) (paragraphs []passage) {
 // add appends a slide. The last of the paragraphs before it introduces it, and the others explain
 // the section's previous slide, if there is one.
 func (b *deckBuilder) add(s *slideSection, slide deck.Slide, before []passage) {
-	if last := len(before) - 1; last >= 0 {
+	if b.isTalk() {
+		slide.Notes = b.addSpoken(s, before)
+	} else if last := len(before) - 1; last >= 0 {
 		if s.latest > 0 {
 			b.addNotes(&b.slides[s.latest], before[:last])
 		} else {
@@ -255,6 +271,10 @@ func (b *deckBuilder) flush(s *slideSection) {
 // addParagraphs places paragraphs that introduce nothing. They are notes, unless the section has no slide yet.
 func (b *deckBuilder) addParagraphs(s *slideSection, paragraphs []passage) {
 	switch {
+	case b.isTalk() && b.awaitsSlide(s):
+		b.add(s, deck.Slide{Kind: deck.Heading, Whole: template.HTML("<h2>" + template.HTMLEscapeString(s.heading) + "</h2>")}, paragraphs)
+	case b.isTalk():
+		b.addSpoken(s, paragraphs)
 	case s.latest > 0:
 		b.addNotes(&b.slides[s.latest], paragraphs)
 	case len(paragraphs) > 0:
@@ -266,6 +286,21 @@ func (b *deckBuilder) addParagraphs(s *slideSection, paragraphs []passage) {
 		}
 		b.add(s, slide, nil)
 	}
+}
+
+// awaitsSlide reports whether a section has no slide yet. The opening has the title.
+func (b *deckBuilder) awaitsSlide(s *slideSection) bool {
+	return s.latest == 0 && (s.folded || s.anchors.Anchor() != "")
+}
+
+// addSpoken adds a talk's paragraphs to the notes of the slide above them, which may be the title. It
+// returns them instead if they precede their section's first slide.
+func (b *deckBuilder) addSpoken(s *slideSection, paragraphs []passage) (unplaced template.HTML) {
+	if b.awaitsSlide(s) {
+		return joinPassages(paragraphs)
+	}
+	b.slides[s.latest].Notes += joinPassages(paragraphs)
+	return ""
 }
 
 func (b *deckBuilder) addNotes(slide *deck.Slide, paragraphs []passage) {

@@ -60,12 +60,14 @@ func (d *deferredLesson) play() error {
 	for _, l := range d.versions {
 		ld.traces.begin(l.Slug)
 		doc := readDocument(ld.options.BuiltIn, l.File)
-		doc.lesson.Slug, doc.lesson.IsRounds = l.Slug, l.IsRounds
+		doc.lesson.Slug, doc.lesson.IsRounds, doc.lesson.Talk = l.Slug, l.IsRounds, l.Talk
 		if err := ld.render(ld.fsys, doc); err != nil {
 			return fmt.Errorf("cannot play lesson %s: %w", l.Slug, err)
 		}
 		doc.lesson.Part, doc.lesson.Translations = l.Part, l.Translations
-		doc.lesson.LiveDemo, doc.lesson.LiveDemos = l.LiveDemo, l.LiveDemos
+		if l.Talk == nil {
+			doc.lesson.LiveDemo, doc.lesson.LiveDemos = l.LiveDemo, l.LiveDemos
+		}
 		played[l] = doc.lesson
 	}
 	d.played = played

@@ -166,5 +166,6 @@ func (ld *loader) readAll(files []string) (docs []*document) {
 		docs = append(docs, d)
 	}
 	slices.SortStableFunc(docs, func(a, b *document) int { return cmp.Compare(a.lesson.Slug, b.lesson.Slug) })
+	shareTalks(docs)
 	return docs
 }

@@ -17,8 +17,12 @@ var (
 	languageName = regexp.MustCompile(`[\w+#-]+`)
 )
 
-func blockKinds() []string {
-	return slices.Concat([]string{"scene", "source"}, slices.Sorted(maps.Keys(blockReaders)))
+func (c *compiler) blockKinds() []string {
+	kinds := slices.Concat([]string{"scene", "source"}, slices.Sorted(maps.Keys(blockReaders)))
+	if c.lesson.Talk != nil {
+		kinds = append(kinds, slices.Sorted(maps.Keys(talkReaders))...)
+	}
+	return kinds
 }
 
 // isBlock reports whether a fence is meant as a Lockstep block, even a misspelt one.
@@ -27,10 +31,10 @@ func blockKinds() []string {
 func (c *compiler) isBlock(n *ast.FencedCodeBlock) bool {
 	kind, content := strings.ToLower(string(n.Language(c.source))), n.Lines().Value(c.source)
 	sorted := func(s string) []byte { return slices.Sorted(slices.Values([]byte(s))) }
-	switch near := strictyaml.Nearest(kind, blockKinds()); {
+	switch near := strictyaml.Nearest(kind, c.blockKinds()); {
 	case near == "":
 		return false
-	case blockKey.Match(content), len(content) == 0:
+	case blockKey.Match(content), len(content) == 0, talkReaders[near] != nil && talkBlockKey.Match(content):
 		return true
 	case kind == "code", kind == "source", kind == "note":
 		return c.lesson.fullFrontMatter

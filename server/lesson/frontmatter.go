@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -34,7 +35,8 @@ var (
 type matterField struct {
 	text  string // empty for a list or mapping
 	line  int
-	items []string // the entries of a list
+	items []string         // the entries of a list
+	value strictyaml.Value // for reading a mapping
 }
 
 // readFrontMatter applies the front matter, if any, and blanks it in the body so that
@@ -67,6 +69,9 @@ func (d *document) readFrontMatter() error {
 	}
 	fields, err := parse(at, strings.TrimSuffix(matter, "\n"))
 	d.applyFrontMatter(fields)
+	if talk, ok := fields["talk"]; ok && err == nil {
+		err = d.lesson.readTalk(talk)
+	}
 	d.body = []byte(strings.Repeat("\n", at.line+strings.Count(matter, "\n")) + rest[end[1]:])
 	return err
 }
@@ -89,7 +94,7 @@ func yamlFields(at location, text string) (map[string]matterField, error) {
 		if err != nil && !v.IsNull() && slices.Contains(courseKeys, name) {
 			return err
 		}
-		field := matterField{text: text, line: v.Line()}
+		field := matterField{text: text, line: v.Line(), value: v}
 		v.Each("", func(item strictyaml.Value) error { // any other value has no items
 			text, _ := item.Text()
 			field.items = append(field.items, text)
@@ -122,6 +127,10 @@ func tomlFields(at location, text string) (map[string]matterField, error) {
 		switch value := value.(type) {
 		case string, bool, int64, float64:
 			fields[strings.ToLower(name)] = matterField{text: fmt.Sprint(value), line: at.line}
+		case map[string]any: // JSON is also YAML; a table that cannot be converted counts as empty
+			text, _ := json.Marshal(value)
+			table, _ := strictyaml.ParsePart(at.file, at.line, name, text)
+			fields[strings.ToLower(name)] = matterField{line: at.line, value: table}
 		case []any:
 			field := matterField{line: at.line}
 			for _, item := range value {

@@ -115,7 +115,7 @@ func (c *compiler) Transform(doc *ast.Document, r text.Reader, _ parser.Context)
 	normalizeSoftBreaks(doc, c.source)
 	c.resolveChildren(doc, false)
 	slices.SortStableFunc(l.Links, func(a, b Link) int { return a.Line - b.Line })
-	if !c.textOnly && !l.IsRounds {
+	if !c.textOnly && !l.IsRounds && l.Talk == nil {
 		c.linkTerms(doc)
 	}
 	c.layOut(doc)
@@ -124,7 +124,7 @@ func (c *compiler) Transform(doc *ast.Document, r text.Reader, _ parser.Context)
 // prepare checks and converts individual nodes. Client badges and lists of steps apply
 // only to files written for Lockstep; in ordinary Markdown the same syntax is just text.
 func (c *compiler) prepare(doc *ast.Document) {
-	native := c.lesson.fullFrontMatter || slices.ContainsFunc(descendants[*ast.FencedCodeBlock](doc), c.isBlock)
+	native := c.lesson.fullFrontMatter || c.lesson.Talk != nil || slices.ContainsFunc(descendants[*ast.FencedCodeBlock](doc), c.isBlock)
 	for _, n := range descendants[ast.Node](doc) {
 		switch n := n.(type) {
 		case *clientName:

@@ -37,7 +37,7 @@ func (c *compiler) listSections(doc *ast.Document) {
 	sections := []section.Section{{Title: c.lesson.Title}}
 	for _, n := range children(doc) {
 		if _, isBlock := n.(*blockNode); startsSection(n) {
-			sections = append(sections, section.Section{Title: strings.TrimSpace(c.textOf(n)), Line: c.at(n).line})
+			sections = append(sections, section.Section{Title: strings.TrimSpace(c.textOf(n)), Anchor: idOf(n.(*ast.Heading)), Line: c.at(n).line})
 		} else if last := &sections[len(sections)-1]; !isBlock && !isFigure(n) && n.Kind() != ast.KindHTMLBlock && n.Kind() != ast.KindLinkReferenceDefinition {
 			last.Text = append(last.Text, c.at(n).line)
 		}

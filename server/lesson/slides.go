@@ -16,8 +16,8 @@ import (
 	"lockstep/sim/trace"
 )
 
-// Slides holds the prose that a room shows without the lesson's page. It has no links or
-// footnotes. Only Deck has images, whose addresses are relative to that page.
+// Slides holds the prose that a room shows without the lesson's page. It has no footnotes.
+// Only Deck has links and images, whose addresses are relative to that page.
 type Slides struct {
 	Premises map[string]template.HTML // the text that introduces each prediction, by its ID
 	Summary  template.HTML            // the body of the last summary section; can be empty
@@ -34,9 +34,10 @@ var summaryNames = []string{"in-short", "summary", "conclusion", "recap", "takea
 
 var (
 	// pageReferences matches sanitized markup that only works on the lesson's page.
-	pageReferences = regexp.MustCompile(`<sup id="fnref.*?</sup>|</?a(\s[^>]*)?>| id="[^"]*"`)
-	externalLink   = regexp.MustCompile(`(?s)<a href="(https?://[^"]*)"[^>]*>(.*?)</a>`)
-	imageTag       = regexp.MustCompile(`<img\s[^>]*>`)
+	pageReferences = regexp.MustCompile(`<sup id="fnref.*?</sup>| id="[^"]*"`)
+	linkElement    = regexp.MustCompile(`(?s)<a(\s[^>]*)?>(.*?)</a>`)
+	linkAddress    = regexp.MustCompile(`\shref="([^"]*)"`)
+	imageOrLinkTag = regexp.MustCompile(`<img\s[^>]*>|</?a(\s[^>]*)?>`)
 )
 
 // extractSlides fills in the lesson's Slides. It must run before the document is laid out.
@@ -49,11 +50,10 @@ func (c *compiler) extractSlides(doc *ast.Document) {
 		for _, n := range nodes {
 			c.report(md.Renderer().Render(&out, c.source, n))
 		}
-		text := externalLink.ReplaceAllString(out.String(), `$2<span data-address="$1"></span>`) // the handout prints it
-		return template.HTML(pageReferences.ReplaceAllString(text, ""))
+		return template.HTML(linkElement.ReplaceAllStringFunc(pageReferences.ReplaceAllString(out.String(), ""), c.slideLink))
 	}
 	withoutImages := func(nodes []ast.Node) template.HTML {
-		return template.HTML(imageTag.ReplaceAllString(string(render(nodes...)), ""))
+		return template.HTML(imageOrLinkTag.ReplaceAllString(string(render(nodes...)), ""))
 	}
 	b := deckBuilder{compiler: c, html: render, summary: c.summaryNodes(doc)}
 	b.build(doc)
@@ -79,6 +79,28 @@ func (c *compiler) extractSlides(doc *ast.Document) {
 		}
 	}
 	c.lesson.Slides = slides
+}
+
+// slideLink makes a link open beside the room. A lesson's cross-references become plain text, but a
+// talk's links to this site are there for the audience.
+func (c *compiler) slideLink(element string) string {
+	parts := linkElement.FindStringSubmatch(element)
+	href, text := linkAddress.FindStringSubmatch(parts[1]), parts[2]
+	if href == nil {
+		return text
+	}
+	linkTo := func(address string) string {
+		return `<a href="` + address + `" target="_blank" rel="noopener noreferrer">` + text + "</a>"
+	}
+	address := href[1]
+	isRelative := !externalURL.MatchString(address) && strings.IndexAny(address, "#/") != 0
+	switch {
+	case webURL.MatchString(address):
+		return linkTo(address) + `<span data-address="` + address + `"></span>` // the handout prints it
+	case isRelative && c.lesson.Talk != nil:
+		return linkTo("../../" + c.lesson.Lang + "/lesson/" + address)
+	}
+	return text
 }
 
 // leadIn returns the paragraph that introduces a block, with any code or bullet list between
@@ -123,7 +145,7 @@ func (c *compiler) summaryNodes(doc *ast.Document) (nodes []ast.Node) {
 			if inSummary {
 				nodes = nil
 			}
-		} else if inSummary && isSlideText(n) {
+		} else if isSpoken := c.lesson.Talk != nil && n.Kind() == ast.KindParagraph; inSummary && isSlideText(n) && !isSpoken {
 			nodes = append(nodes, n)
 		}
 	}

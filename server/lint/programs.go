@@ -11,7 +11,7 @@ import (
 // checkPrograms runs the samples and exercises of the English lessons.
 func (c *checker) checkPrograms() {
 	grader := grading.NewGrader(c.library, 1)
-	for _, l := range c.course.Pages(phrase.Languages[0]) {
+	for _, l := range c.withTalks(phrase.Languages[0]) {
 		if c.isTrusted(l.File) {
 			continue
 		}

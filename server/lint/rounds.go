@@ -31,6 +31,9 @@ func (c *checker) checkRounds() {
 			c.addf(l.File, b.Line, "this challenge starts from the same run as %s; give it another seed", other)
 		}
 		startedBy[x.Run.Link()] = x.ID
+		if all := game.Challenges(); x.Notes.Table != "" && x != all[len(all)-1] {
+			c.addf(l.File, b.Line, "the table follows the last challenge; move notes.table to %s", all[len(all)-1].ID)
+		}
 		if x.Control != nil && x.Control.Table != nil {
 			if tableIn != "" {
 				c.addf(l.File, b.Line, "the rounds end with one table, which %s already describes; merge the two", tableIn)
@@ -45,9 +48,9 @@ func (c *checker) checkRounds() {
 	}
 }
 
-// pages returns the course's pages and its rounds.
+// pages returns the course's pages, its talks and its rounds.
 func (c *checker) pages(lang string) []*lesson.Lesson {
-	pages := c.course.Pages(lang)
+	pages := c.withTalks(lang)
 	if game := rounds.Front(c.course, lang); game != nil {
 		pages = append(pages, game.Lesson)
 	}

@@ -14,7 +14,7 @@ func (c *checker) checkSamples() {
 	if c.folder != nil {
 		return
 	}
-	for _, l := range c.course.Pages(phrase.Languages[0]) {
+	for _, l := range c.withTalks(phrase.Languages[0]) {
 		for _, b := range l.Blocks {
 			code, ok := b.Part.(*lesson.Code)
 			if !ok {

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"lockstep/server/internal/course/talks"
-	"lockstep/server/room"
+	"lockstep/server/lesson"
 	"lockstep/web/phrase"
 )
 
@@ -16,7 +16,7 @@ func (c *checker) checkTalks() {
 	if c.folder != nil {
 		builtIn = c.folder.BuiltIn
 	}
-	list, err := talks.Load(builtIn, c.tree)
+	list, err := talks.Load(builtIn, c.tree, c.course)
 	c.addAll(err)
 	for _, t := range list {
 		if t.BuiltIn && c.trustBuiltIn || slices.ContainsFunc(t.Parts, func(p talks.Part) bool { return c.failedToLoad(p.Lesson, phrase.Languages[0]) }) {
@@ -24,13 +24,11 @@ func (c *checker) checkTalks() {
 		}
 		switch err, warnings := t.Check(c.course), t.Warnings(c.course); {
 		case err == nil && warnings == nil:
-			c.checkTalkSize(t)
 		case t.BuiltIn:
 			c.warn(Problem{Text: "the built-in talk " + t.ID + " does not fit your lessons; replace it in " + talks.File + ": " + problemsOf(cmp.Or(err, warnings))[0].Text})
 		case err != nil:
 			c.addAll(err)
 		default:
-			c.checkTalkSize(t)
 			for _, p := range problemsOf(warnings) {
 				c.warn(p)
 			}
@@ -38,13 +36,13 @@ func (c *checker) checkTalks() {
 	}
 }
 
-func (c *checker) checkTalkSize(t *talks.Talk) {
-	scenes := 0
-	for _, p := range t.Parts {
-		l, _ := c.course.Lesson(phrase.Languages[0], p.Lesson)
-		scenes += max(len(l.Scenes), 1)
+// withTalks returns the course's pages and the files that are talks.
+func (c *checker) withTalks(lang string) []*lesson.Lesson {
+	pages := c.course.Pages(lang)
+	for _, version := range c.course.Talks() {
+		if l, _ := c.course.Lesson(lang, version.Slug); l == version {
+			pages = append(pages, l)
+		}
 	}
-	if scenes > room.MaxScenes {
-		c.addAll(t.Errorf("a room holds at most %d scenes, and these lessons have %d; split the talk", room.MaxScenes, scenes))
-	}
+	return pages
 }

@@ -59,7 +59,9 @@ func (b *stageBuilder) challengeView(ctx context.Context, v *view, spec *stageSp
 		x.Lang = spec.lesson.Lang
 	}
 	all, onPage := challengesOf(spec.lesson), []*lesson.Challenge{spec.challenge}
-	if x.Game != nil {
+	if spec.inTalk {
+		onPage = x.Game.PlacedPageOf(spec.challenge)
+	} else if x.Game != nil {
 		onPage = x.Game.PageOf(spec.challenge)
 	}
 	for i, challenge := range onPage {

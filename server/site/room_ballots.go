@@ -14,21 +14,44 @@ import (
 	"lockstep/web/phrase"
 )
 
+// ballot holds the moves of a challenge, which take many runs to derive.
+type ballot struct {
+	options []ballotOption
+	right   int // -1 if none wins
+}
+
+type ballotKey struct {
+	lang      string
+	challenge *lesson.Challenge
+}
+
+// ballotOf returns a challenge's ballot, which all rooms share. A failure is not cached.
+func (c *roomContent) ballotOf(ctx context.Context, lang string, x *lesson.Challenge) (_ *ballot, err error) {
+	if cached, ok := c.ballots.Load(ballotKey{lang, x}); ok {
+		return cached.(*ballot), nil
+	}
+	b := new(ballot)
+	if b.options, err = c.ballotOptions(ctx, lang, x); err != nil {
+		return nil, err
+	}
+	if b.right, err = c.winningOption(ctx, x, b.options); err != nil {
+		return nil, err
+	}
+	c.ballots.Store(ballotKey{lang, x}, b)
+	return b, nil
+}
+
 // ballotQuestion returns the poll in which a room chooses its move in x. It returns nil if no
 // single tap or card wins, and the presenter then plays alone.
 //
 // The question has no [room.SavedAnswer], because a class's win is not a learner's progress.
 func (c *roomContent) ballotQuestion(ctx context.Context, x *lesson.Challenge) (*room.Question, error) {
-	options, err := c.ballotOptions(ctx, x.Lang, x)
-	if err != nil {
+	b, err := c.ballotOf(ctx, x.Lang, x)
+	if err != nil || b.right < 0 {
 		return nil, err
 	}
-	right, err := c.winningOption(ctx, x, options)
-	if right < 0 {
-		return nil, err
-	}
-	q := &room.Question{ID: x.Slug + "/" + x.ID, Ask: make(room.Text), Right: right}
-	for _, o := range options {
+	q := &room.Question{ID: challengeName(x), Ask: make(room.Text), Right: b.right}
+	for _, o := range b.options {
 		q.Options = append(q.Options, room.Text{moveEntry: o.key})
 	}
 	for _, lang := range phrase.Languages {
@@ -36,15 +59,15 @@ func (c *roomContent) ballotQuestion(ctx context.Context, x *lesson.Challenge) (
 		if !ok {
 			translated = x
 		}
-		labeled, err := c.ballotOptions(ctx, lang, translated)
+		labeled, err := c.ballotOf(ctx, lang, translated)
 		if err != nil {
 			return nil, err
 		}
-		if !slices.EqualFunc(labeled, options, func(a, b ballotOption) bool { return a.key == b.key }) {
-			labeled = options
+		if !slices.EqualFunc(labeled.options, b.options, func(a, b ballotOption) bool { return a.key == b.key }) {
+			labeled = b
 		}
 		q.Ask[lang] = string(translated.Ask)
-		for i, o := range labeled {
+		for i, o := range labeled.options {
 			q.Options[i][lang] = o.label()
 		}
 	}
@@ -92,8 +115,8 @@ func (c *roomContent) isOutdated(v *roomRequest, q *room.Question) bool {
 	if !ok {
 		return true
 	}
-	options, err := c.ballotOptions(v.r.Context(), v.roomLang, x)
-	return err == nil && !slices.EqualFunc(q.Options, options, func(stored room.Text, o ballotOption) bool {
+	b, err := c.ballotOf(v.r.Context(), v.roomLang, x)
+	return err == nil && !slices.EqualFunc(q.Options, b.options, func(stored room.Text, o ballotOption) bool {
 		return sameMove(readOption(stored, v.roomLang), o)
 	})
 }

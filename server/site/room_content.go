@@ -2,6 +2,7 @@ package site
 
 import (
 	"log/slog"
+	"sync"
 
 	"lockstep/server/internal/course/deck"
 	"lockstep/server/internal/course/rounds"
@@ -22,6 +23,8 @@ type roomContent struct {
 	phrases map[string]phrase.Catalog
 	stage   *stageBuilder
 	log     *slog.Logger
+
+	ballots sync.Map // *ballot by ballotKey
 }
 
 // topic returns what a room presents: the lesson with the given slug, or else one scenario with
@@ -35,15 +38,7 @@ func (c *roomContent) topic(lang, scene, fragment, slug string) (_ room.Topic, o
 		if game := rounds.Of(l); game != nil {
 			return c.roundsTopic(game), true
 		}
-		l = played(c.log, l)
-		var scenes []room.Scene
-		for _, x := range l.Scenes {
-			scenes = append(scenes, room.Scene{Slug: x.Run.Scenario, Lesson: slug, Of: x.ID, Run: x.Link, Start: x.Opening()})
-		}
-		if len(scenes) == 0 {
-			scenes = []room.Scene{{Slug: backdropScenario, Lesson: slug, Of: backdropID, Run: c.library.Link(&run.Run{Scenario: backdropScenario})}}
-		}
-		return room.Topic{Scenes: scenes, Questions: withSavedAnswers(l, c.lessonQuestions(l)), Slide: deck.TitleID}, true
+		return c.lessonTopic(lang, played(c.log, l)), true
 	}
 	start := &run.Run{Scenario: scene}
 	if t, _, err := tree.Parse(fragment); err == nil {
@@ -63,6 +58,44 @@ func (c *roomContent) topic(lang, scene, fragment, slug string) (_ room.Topic, o
 	return room.Topic{Scenes: []room.Scene{{Slug: definition.ID, Run: c.library.Link(start), Fragment: fragment}}}, true
 }
 
+// lessonTopic presents a lesson or a talk. A quiz belongs to the scene or the round before it. Those
+// in "Going deeper" sections count only for quizzes that are in such a section too.
+func (c *roomContent) lessonTopic(lang string, l *lesson.Lesson) room.Topic {
+	topic := room.Topic{Slide: deck.TitleID}
+	translations, indexes := c.pollTranslations(l), make(map[*lesson.Scene]int)
+	lastUnfolded := 0
+	for _, b := range l.Blocks {
+		before := len(topic.Scenes)
+		base := room.Question{Scene: lastUnfolded}
+		if b.Folded {
+			base.Scene = max(before-1, 0)
+		}
+		switch x := b.Part.(type) {
+		case *lesson.Scene:
+			indexes[x] = before
+			topic.Scenes = append(topic.Scenes, room.Scene{Slug: x.Run.Scenario, Lesson: l.Slug, Of: x.ID, Run: x.Link, Start: x.Opening()})
+		case *deck.RoundBlock:
+			for _, page := range c.placedPages(lang, x) {
+				c.addRoundPage(&topic, l.Slug, challengeName(page[0]), page)
+			}
+		case *lesson.Predict:
+			base = room.Question{Predict: true, Scene: indexes[x.Scene], At: x.At}
+		}
+		if len(topic.Scenes) > before && !b.Folded {
+			lastUnfolded = len(topic.Scenes) - 1
+		}
+		for _, p := range blockPolls(c.phrases[l.Lang], b) {
+			base.ID = l.Slug + "/" + p.id
+			topic.Questions = append(topic.Questions, p.question(base, translations))
+		}
+	}
+	if len(topic.Scenes) == 0 {
+		topic.Scenes = []room.Scene{{Slug: backdropScenario, Lesson: l.Slug, Of: backdropID, Run: c.library.Link(&run.Run{Scenario: backdropScenario})}}
+	}
+	topic.Questions = withSavedAnswers(l, topic.Questions)
+	return topic
+}
+
 // sceneIn returns the lesson and the scene that a room's scene came from. Either may be nil.
 func (c *roomContent) sceneIn(lang string, x *room.Scene) (*lesson.Lesson, *lesson.Scene) {
 	l, ok := c.course.Lesson(lang, x.Lesson)
@@ -70,6 +103,9 @@ func (c *roomContent) sceneIn(lang string, x *room.Scene) (*lesson.Lesson, *less
 		return nil, nil
 	}
 	l = played(c.log, l)
+	if isPlacedRound(x) {
+		return l, nil
+	}
 	// The lesson may have been rewritten since the room was opened, so match on the run.
 	var match *lesson.Scene
 	for _, scene := range l.Scenes {

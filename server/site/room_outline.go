@@ -16,7 +16,7 @@ import (
 const (
 	predictionRow deck.Kind = "predict"
 	quizRow       deck.Kind = "quiz"
-	demoRow       deck.Kind = "demo"
+	demoRow       deck.Kind = deck.Demo
 )
 
 // completeOutline adds what only the owner's pages need: the polls, the demos, the figures as they
@@ -34,7 +34,7 @@ func (b *roomViewBuilder) completeOutline(v *roomRequest, page *view) {
 	l, _ := b.content.sceneIn(v.roomLang, &v.scenes[v.topic])
 	state := room.State{Questions: v.questions}
 	for _, q := range state.WholeQuestions() {
-		if v.scenes[v.topic].SameTopic(v.scenes[q.Scene]) && (l == nil || !l.IsRounds) {
+		if v.scenes[v.topic].SameTopic(v.scenes[q.Scene]) && !isBallot(&q) {
 			row := pollRow(v.lang, l, &q)
 			if x.Lesson != nil {
 				row.Lead = x.Lesson.Premises[q.ID] + row.Lead // for its printed page
@@ -43,8 +43,9 @@ func (b *roomViewBuilder) completeOutline(v *roomRequest, page *view) {
 		}
 	}
 	for _, rows := range b.content.demosOf(v, x.Demos) {
-		x.Slides = slices.Insert(x.Slides, demoPosition(x.Slides), rows...)
+		x.Slides = placeDemo(x.Slides, rows)
 	}
+	x.Slides = slices.DeleteFunc(x.Slides, func(s roomSlide) bool { return s.Kind == demoRow && s.Name == "" }) // placed, but not offered
 	current := *v
 	current.questions = slices.DeleteFunc(slices.Clone(v.questions), func(q room.Question) bool { return b.content.isOutdated(v, &q) })
 	x.Changed = x.Changed || len(current.questions) < len(v.questions)
@@ -109,13 +110,23 @@ func pollPosition(rows []roomSlide, l *lesson.Lesson, q *room.Question) int {
 
 // demoRows returns the rows of a demo and of its prediction.
 func demoRows(c phrase.Catalog, name string) []roomSlide {
-	row := roomSlide{Slide: deck.Slide{Kind: demoRow}, Key: "demo:" + name, Name: name, Title: c.Say("room.demo.name." + name)}
+	row := roomSlide{Slide: deck.Slide{Kind: demoRow}, Key: deck.DemoPrefix + name, Name: name, Title: c.Say("room.demo.name." + name)}
 	if demo, _ := livedemo.Find(name); demo.Prediction == "" {
 		return []roomSlide{row}
 	}
 	poll := row
 	poll.Kind, poll.Key, poll.Heading = predictionRow, row.Key+"/prediction", c.Say("room.poll.predict")
 	return []roomSlide{row, poll}
+}
+
+// placeDemo adds a demo's rows to an outline, at the talk's demo block if there is one.
+func placeDemo(outline, rows []roomSlide) []roomSlide {
+	at := slices.IndexFunc(outline, func(s roomSlide) bool { return s.Key == rows[0].Key })
+	if at < 0 {
+		return slices.Insert(outline, demoPosition(outline), rows...)
+	}
+	rows[0].Slide = outline[at].Slide
+	return slices.Replace(outline, at, at+1, rows...)
 }
 
 // demoPosition puts a demo before the summary, if no figure follows that, and otherwise last.

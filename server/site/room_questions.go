@@ -20,10 +20,8 @@ type lessonPoll struct {
 	explanation template.HTML
 }
 
-// lessonQuestions returns a lesson's predictions and quizzes in every language. A quiz belongs
-// to the scene before it. Scenes in "Going deeper" sections count only for quizzes that are in
-// such a section too.
-func (c *roomContent) lessonQuestions(l *lesson.Lesson) []room.Question {
+// pollTranslations returns a lesson's predictions and quizzes, by language and id.
+func (c *roomContent) pollTranslations(l *lesson.Lesson) map[string]map[string]lessonPoll {
 	translations := make(map[string]map[string]lessonPoll)
 	for _, lang := range phrase.Languages {
 		translations[lang] = make(map[string]lessonPoll)
@@ -35,27 +33,7 @@ func (c *roomContent) lessonQuestions(l *lesson.Lesson) []room.Question {
 			}
 		}
 	}
-	var questions []room.Question
-	last, lastUnfolded := 0, 0
-	for _, b := range l.Blocks {
-		base := room.Question{Scene: lastUnfolded}
-		if b.Folded {
-			base.Scene = last
-		}
-		switch part := b.Part.(type) {
-		case *lesson.Scene:
-			if last = slices.Index(l.Scenes, part); !b.Folded {
-				lastUnfolded = last
-			}
-		case *lesson.Predict:
-			base = room.Question{Predict: true, Scene: slices.Index(l.Scenes, part.Scene), At: part.At}
-		}
-		for _, p := range blockPolls(c.phrases[l.Lang], b) {
-			base.ID = l.Slug + "/" + p.id
-			questions = append(questions, p.question(base, translations))
-		}
-	}
-	return questions
+	return translations
 }
 
 // question fills in q's texts and correct answer. Translations are keyed by language and id.

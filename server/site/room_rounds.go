@@ -6,6 +6,7 @@ import (
 	"html/template"
 	"net/url"
 	"slices"
+	"strings"
 
 	"lockstep/server/internal/course/deck"
 	"lockstep/server/internal/course/rounds"
@@ -18,22 +19,70 @@ import (
 func (c *roomContent) roundsTopic(game *rounds.Game) (topic room.Topic) {
 	topic.Slide = deck.TitleID
 	for _, page := range game.Pages() {
-		x := page[0]
-		scene := room.Scene{Slug: x.Run.Scenario, Lesson: x.Slug, Of: x.ID, Run: c.library.Link(&x.Run)}
-		if p, err := c.puzzle(context.Background(), x.Lang, x); err == nil { // the room's page reports an error
-			scene.Start = p.Start
-		}
-		for _, x := range page {
-			if q, err := c.ballotQuestion(context.Background(), x); err != nil {
-				c.log.Error("site: cannot list the moves of a challenge", "lesson", x.Slug, "challenge", x.ID, "err", err)
-			} else if q != nil {
-				q.Scene = len(topic.Scenes)
-				topic.Questions = append(topic.Questions, *q)
-			}
-		}
-		topic.Scenes = append(topic.Scenes, scene)
+		c.addRoundPage(&topic, game.Lesson.Slug, page[0].ID, page)
 	}
 	return topic
+}
+
+// addRoundPage adds the scene and the ballots of one page of challenges to the topic of the lesson slug.
+func (c *roomContent) addRoundPage(topic *room.Topic, slug, id string, page []*lesson.Challenge) {
+	x := page[0]
+	scene := room.Scene{Slug: x.Run.Scenario, Lesson: slug, Of: id, Run: c.library.Link(&x.Run)}
+	if p, err := c.puzzle(context.Background(), x.Lang, x); err == nil { // the room's page reports an error
+		scene.Start = p.Start
+	}
+	for _, x := range page {
+		if q, err := c.ballotQuestion(context.Background(), x); err != nil {
+			c.log.Error("site: cannot list the moves of a challenge", "lesson", x.Slug, "challenge", x.ID, "err", err)
+		} else if q != nil {
+			q.Scene = len(topic.Scenes)
+			topic.Questions = append(topic.Questions, *q)
+		}
+	}
+	topic.Scenes = append(topic.Scenes, scene)
+}
+
+func challengeName(x *lesson.Challenge) string { return x.Slug + "/" + x.ID }
+
+// isPlacedRound reports whether a scene comes from a talk's round block. Its Lesson is then the talk,
+// and its Of is the challengeName of its first challenge.
+func isPlacedRound(scene *room.Scene) bool { return strings.Contains(scene.Of, "/") }
+
+// placedPages returns the pages of a talk's round, or none if the rounds no longer have it.
+func (c *roomContent) placedPages(lang string, block *deck.RoundBlock) [][]*lesson.Challenge {
+	pages, err := rounds.Placed(c.course, lang, block)
+	if err != nil {
+		c.log.Warn("site: a talk's round is left out", "err", err)
+	}
+	return pages
+}
+
+// expandRounds replaces each round among a talk's slides with a figure for each of its pages.
+func (c *roomContent) expandRounds(lang string, slides []deck.Slide) (list []deck.Slide) {
+	for _, s := range slides {
+		if s.Kind != deck.Round {
+			list = append(list, s)
+			continue
+		}
+		pages := c.placedPages(lang, s.Round)
+		for i, page := range pages {
+			figure := s
+			figure.Kind, figure.ID = deck.Figure, challengeName(page[0])
+			if i < len(pages)-1 {
+				figure.Quizzes = nil
+			}
+			list = append(list, figure)
+		}
+	}
+	return list
+}
+
+// challengesOn returns the challenges of the scene that opens with first.
+func challengesOn(scene *room.Scene, game *rounds.Game, first *lesson.Challenge) []*lesson.Challenge {
+	if isPlacedRound(scene) {
+		return game.PlacedPageOf(first)
+	}
+	return game.PageOf(first)
 }
 
 // printEnding returns the handout's page for the rounds, or nil if scene is not their last.
@@ -43,7 +92,7 @@ func (b *roomViewBuilder) printEnding(v *roomRequest, page *view, scene *room.Sc
 		return nil, nil
 	}
 	game := rounds.Of(l)
-	if pages := game.Pages(); !slices.Contains(pages[len(pages)-1], x) {
+	if all := game.Challenges(); !slices.Contains(challengesOn(scene, game, x), all[len(all)-1]) {
 		return nil, nil
 	}
 	ending, err := b.stage.endingView(v.r.Context(), page, game)
@@ -77,8 +126,12 @@ func (c *roomContent) puzzle(ctx context.Context, lang string, x *lesson.Challen
 // challengeIn returns the rounds and the challenge that a room's scene opens with. Both are nil
 // for any other scene, and if the challenge has changed since the room was opened.
 func (c *roomContent) challengeIn(lang string, scene *room.Scene) (*lesson.Lesson, *lesson.Challenge) {
-	if l, ok := c.course.Lesson(lang, scene.Lesson); ok && l.IsRounds {
-		if x, ok := l.Challenge(scene.Of); ok && sameRun(c.library.Link(&x.Run), scene.Run) {
+	slug, id := scene.Lesson, scene.Of
+	if isPlacedRound(scene) {
+		slug, id, _ = strings.Cut(scene.Of, "/")
+	}
+	if l, ok := c.course.Lesson(lang, slug); ok && l.IsRounds {
+		if x, ok := l.Challenge(id); ok && sameRun(c.library.Link(&x.Run), scene.Run) {
 			return l, x
 		}
 	}

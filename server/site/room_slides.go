@@ -34,6 +34,9 @@ func (s roomSlide) ScreenTitle() string {
 	if s.Kind == deck.Figure {
 		return s.Title
 	}
+	if s.Kind == deck.Heading { // its body has it
+		return ""
+	}
 	return s.Heading
 }
 
@@ -72,8 +75,10 @@ func (c *roomContent) addSlides(v *roomRequest, page *view) {
 		x.TopicTitle = l.Title
 	}
 	for i, s := range x.Slides {
+		x.Slides[i].Notes = rebaseSlideLinks(s.Notes, page.Root)
 		x.Slides[i].Shown = s.IsText() && (v.slide == s.Key || v.slide == s.Key+"@"+s.Mark)
 	}
+	c.addTalkTitle(v, x.Slides)
 	c.addLesson(v, page)
 }
 
@@ -98,7 +103,7 @@ func (c *roomContent) deckOf(v *roomRequest) (slides []deck.Slide, marks map[str
 		}
 	}
 	translated, _ := c.course.Lesson(v.lang, v.lesson())
-	return deck.Translate(original.Slides.Deck, played(c.log, translated).Slides.Deck), marks
+	return c.expandRounds(v.roomLang, deck.Translate(original.Slides.Deck, played(c.log, translated).Slides.Deck)), marks
 }
 
 // slides returns the screens of the room's topic. The lesson may have changed since the room was
@@ -121,6 +126,9 @@ func (c *roomContent) slides(v *roomRequest, root string) (list []roomSlide, cha
 		if !s.Folded {
 			latest = latestUnfolded
 		}
+		if s.Kind == deck.Demo { // completeOutline fills it in
+			list = append(list, roomSlide{Slide: s, Key: s.ID, Scene: latest})
+		}
 		list = append(list, textSlides(s, latest, root)...)
 		at := slices.IndexFunc(unplaced, func(i int) bool { return s.Kind == deck.Figure && c.figureOf(v, i) == s.ID })
 		if at < 0 {
@@ -132,7 +140,11 @@ func (c *roomContent) slides(v *roomRequest, root string) (list []roomSlide, cha
 		if !s.Folded {
 			latestUnfolded = latest
 		}
-		list = append(list, roomSlide{Slide: s, Key: s.ID, Scene: latest, Title: c.sceneTitle(v.lang, &v.scenes[latest])})
+		row := roomSlide{Slide: s, Key: s.ID, Scene: latest, Title: c.sceneTitle(v.lang, &v.scenes[latest])}
+		if s.Round != nil {
+			row.ID, row.Title, row.Heading = s.Place, s.Heading, row.Title
+		}
+		list = append(list, row)
 	}
 	for i := range list {
 		list[i].Mark = marks[list[i].Key]
@@ -151,6 +163,9 @@ func (c *roomContent) slides(v *roomRequest, root string) (list []roomSlide, cha
 
 // figureOf returns the ID that one of the room's scenes has in today's lesson, or "".
 func (c *roomContent) figureOf(v *roomRequest, index int) string {
+	if _, x := c.challengeIn(v.roomLang, &v.scenes[index]); x != nil {
+		return v.scenes[index].Of
+	}
 	if _, scene := c.sceneIn(v.roomLang, &v.scenes[index]); scene != nil {
 		return scene.ID
 	}
@@ -161,6 +176,7 @@ func (c *roomContent) figureOf(v *roomRequest, index int) string {
 func textSlides(s deck.Slide, scene int, root string) (list []roomSlide) {
 	for i, body := range s.Pages {
 		body = template.HTML(strings.ReplaceAll(string(body), ` src="../../media/`, ` src="`+root+"media/"))
+		body = rebaseSlideLinks(body, root)
 		page := roomSlide{Slide: s, Name: s.ID, Scene: scene, Title: s.Heading, Body: body}
 		if i > 0 {
 			page.Name += "." + strconv.Itoa(i+1)
@@ -172,4 +188,9 @@ func textSlides(s deck.Slide, scene int, root string) (list []roomSlide) {
 		list = append(list, page)
 	}
 	return list
+}
+
+// rebaseSlideLinks makes a talk's links to this site work on a room's page.
+func rebaseSlideLinks(text template.HTML, root string) template.HTML {
+	return template.HTML(strings.ReplaceAll(string(text), `<a href="../../`, `<a href="`+root))
 }

@@ -44,7 +44,7 @@ func (c *roomContent) stepsOf(v *roomRequest, s roomSlide) []lecture.Step {
 		return []lecture.Step{{Kind: lecture.Demo}}
 	case deck.Figure:
 		if l, x := c.challengeIn(v.lang, &v.scenes[s.Scene]); x != nil {
-			return roundSteps(v, c.phrases[v.lang], rounds.Of(l), x)
+			return roundSteps(v, c.phrases[v.lang], rounds.Of(l), challengesOn(&v.scenes[s.Scene], rounds.Of(l), x))
 		}
 		if l, scene := c.sceneIn(v.lang, &v.scenes[s.Scene]); scene != nil && len(l.Slides.Figures[scene.ID].Steps) > 0 {
 			return l.Slides.Figures[scene.ID].Steps
@@ -54,12 +54,12 @@ func (c *roomContent) stepsOf(v *roomRequest, s roomSlide) []lecture.Step {
 	return []lecture.Step{{Kind: lecture.Slide}}
 }
 
-// roundSteps returns the steps of the challenges that share a page with first.
-func roundSteps(v *roomRequest, say phrase.Catalog, game *rounds.Game, first *lesson.Challenge) []lecture.Step {
+// roundSteps returns the steps of one page of challenges.
+func roundSteps(v *roomRequest, say phrase.Catalog, game *rounds.Game, page []*lesson.Challenge) []lecture.Step {
 	var list []lecture.Challenge
-	page, all := game.PageOf(first), game.Challenges()
+	all := game.Challenges()
 	for _, x := range page {
-		name := x.Slug + "/" + x.ID
+		name := challengeName(x)
 		list = append(list, lecture.Challenge{
 			Name: name, Solution: x.Link, Label: game.Label(say, x) + " · " + say.Say("challenge.kind."+x.Kind),
 			Voted: slices.ContainsFunc(v.questions, func(q room.Question) bool { return q.ID == name }),

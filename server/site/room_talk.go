@@ -15,6 +15,9 @@ import (
 // nextLessonPrefix starts the name with which a lesson's outline leads to another lesson.
 const nextLessonPrefix = "then:"
 
+// talkPrefix starts the name with which the first lesson's outline records the talk that opened the room.
+const talkPrefix = "talk:"
+
 // opening holds the initial settings of a new room.
 type opening struct {
 	room.Topic                         // the scenes and questions of all its lessons
@@ -39,6 +42,7 @@ func (c *roomContent) talk(lang, id string) (o opening, ok bool) {
 			outline[nextLessonPrefix+t.Parts[i+1].Lesson] = true
 		}
 		if i == 0 {
+			outline[talkPrefix+t.ID] = true
 			o.Slide = topic.Slide
 		}
 		first := len(o.Scenes)
@@ -68,11 +72,31 @@ func (c *roomContent) outlineOf(lang string, l *lesson.Lesson, topic room.Topic,
 		set(pollRow(lang, l, &q), blockID(l, &q))
 	}
 	for _, demo := range livedemo.Names() {
-		if name := talks.DemoPrefix + demo; choice[name] || slices.Contains(l.LiveDemos, demo) {
+		if name := deck.DemoPrefix + demo; choice[name] || slices.Contains(l.LiveDemos, demo) {
 			outline[name] = choice[name]
 		}
 	}
 	return outline
+}
+
+// talkOf returns the talk that a room was opened with, or nil.
+func (c *roomContent) talkOf(v *roomRequest) *talks.Talk {
+	first := v.scenes[0].Lesson
+	for _, t := range c.talks {
+		if v.outlines[first][talkPrefix+t.ID] {
+			return t
+		}
+	}
+	return nil
+}
+
+// addTalkTitle puts the talk's title on the room's first slide.
+func (c *roomContent) addTalkTitle(v *roomRequest, rows []roomSlide) {
+	opensRoom := v.topic == 0 && len(rows) > 0 && rows[0].Kind == deck.Title
+	if t := c.talkOf(v); t != nil && opensRoom {
+		title := t.Title.In(v.lang)
+		rows[0].Heading, rows[0].Title, rows[0].Body = title, title, template.HTML(template.HTMLEscapeString(t.About.In(v.lang)))
+	}
 }
 
 // addTalkNotes puts the talks' notes on a lesson's slides before the lesson's own.
@@ -81,10 +105,10 @@ func (c *roomContent) addTalkNotes(v *roomRequest, rows []roomSlide) {
 	if !ok {
 		return
 	}
-	notes := talks.Notes(c.talks, l, v.lang)
+	notes := talks.Notes(c.talks, c.talkOf(v), l, v.lang)
 	for i, row := range rows {
-		if text := notes[row.ID]; text != "" {
-			rows[i].Notes = template.HTML("<p>"+template.HTMLEscapeString(text)+"</p>") + row.Notes
+		for _, text := range slices.Backward(notes[row.ID]) {
+			rows[i].Notes = template.HTML("<p>"+template.HTMLEscapeString(text)+"</p>") + rows[i].Notes
 		}
 	}
 }
@@ -92,4 +116,18 @@ func (c *roomContent) addTalkNotes(v *roomRequest, rows []roomSlide) {
 // hasSlides reports whether a talk's choice includes any of a lesson's slides.
 func hasSlides(l *lesson.Lesson, choice map[string]bool) bool {
 	return l.IsRounds || slices.ContainsFunc(l.Slides.Deck, func(s deck.Slide) bool { return choice[s.ID] })
+}
+
+// highlights lists the rounds and the demos of a talk's file, in order.
+func (c *roomContent) highlights(lang string, l *lesson.Lesson) (items []talkItem) {
+	for _, s := range l.Slides.Deck {
+		switch {
+		case s.Folded:
+		case s.Kind == deck.Round:
+			items = append(items, talkItem{Title: s.Heading})
+		case s.Kind == deck.Demo:
+			items = append(items, talkItem{c.phrases[lang].Say("room.demo.name." + strings.TrimPrefix(s.ID, deck.DemoPrefix)), true})
+		}
+	}
+	return items
 }

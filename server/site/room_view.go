@@ -25,7 +25,8 @@ type roomView struct {
 	Scenes  []roomScene
 	Run     string // relative URL of the presenter's branches; append a scene index
 
-	Templates []*view // the scenes, for switching without a request
+	RoundScenes []int   // the topic's other scenes that play rounds, and so need their own page
+	Templates   []*view // the scenes, for switching without a request
 
 	Topic      int         // index of the first scene of the lesson or scenario that the room presents
 	Slides     []roomSlide // of that topic

@@ -43,6 +43,12 @@ func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host 
 		} else if v.demo != nil || !v.scenes[i].Offered && !v.scenes[v.topic].SameTopic(v.scenes[i]) {
 			continue // the page reloads after a demo, and for another topic
 		}
+		if page.Stage.Challenge != nil {
+			continue // it also reloads after a round
+		} else if _, challenge := b.content.challengeIn(v.lang, &v.scenes[i]); challenge != nil {
+			x.RoundScenes = append(x.RoundScenes, i)
+			continue
+		}
 		other := *v
 		other.index = i
 		// A scene that cannot be rendered is reported when the room reaches it.
@@ -77,6 +83,7 @@ func (b *roomViewBuilder) buildScene(ctx context.Context, v *roomRequest, role s
 	if v.demo == nil {
 		spec.lesson, spec.challenge = b.content.challengeIn(v.lang, v.scene())
 	}
+	spec.inTalk = isPlacedRound(v.scene())
 	page, err := b.stage.build(ctx, v.lang, spec, rest)
 	if err != nil {
 		return nil, err

@@ -46,6 +46,8 @@ type stageSpec struct {
 	lab    bool // a playground page, with the panel or experiments, and the scenario picker
 	simple bool // it opens with the simple picture
 	front  bool // it is the playground's front page
+
+	inTalk bool // the page has only the challenge's own round
 }
 
 // path returns the page's path relative to the language root.

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/server/internal/classroom/classes"
 	"lockstep/server/internal/classroom/laptop"
+	"lockstep/server/internal/course/deck"
 	"lockstep/server/internal/course/livedemo"
 	"lockstep/server/internal/course/rounds"
 	"lockstep/server/internal/course/talks"
@@ -150,6 +151,10 @@ func (p *teachPage) card(lang string, t *talks.Talk) (card talkCard, ok bool) {
 			return card, false
 		}
 		choice := part.Choice(l)
+		if l.Talk != nil && len(t.Parts) == 1 {
+			card.Items = p.content.highlights(lang, l)
+			break
+		}
 		if game := rounds.Of(l); game != nil && len(t.Parts) == 1 {
 			for _, round := range game.Rounds {
 				card.Items = append(card.Items, talkItem{Title: round.Title})
@@ -158,7 +163,7 @@ func (p *teachPage) card(lang string, t *talks.Talk) (card talkCard, ok bool) {
 			card.Items = append(card.Items, talkItem{Title: l.Title})
 		}
 		for _, demo := range livedemo.Names() {
-			if choice[talks.DemoPrefix+demo] {
+			if choice[deck.DemoPrefix+demo] {
 				card.Items = append(card.Items, talkItem{p.content.phrases[lang].Say("room.demo.name." + demo), true})
 			}
 		}

@@ -21,6 +21,11 @@ const (
 	Alert   Kind = "alert" // an alert or a note block
 	Text    Kind = "text"  // the start of a section that has only paragraphs
 	Summary Kind = "summary"
+
+	// Only a talk has these.
+	Heading Kind = "heading" // a section with nothing else to show
+	Demo    Kind = "demo"
+	Round   Kind = "round"
 )
 
 // The IDs of the slides that a lesson has at most one of.
@@ -46,9 +51,10 @@ type Slide struct {
 	Notes   template.HTML   // the prose around it, for the presenter
 	Quizzes []string        // the IDs of the quizzes between it and the next slide
 	Folded  bool            // it is in a "Going deeper" section
+	Round   *RoundBlock     // only for that kind
 
 	// Place is a name that edits in other sections do not change: ANCHOR~KIND, with a number from the
-	// second slide of that kind under the heading. For a title, a figure or a summary, it is the ID.
+	// second slide of that kind under the heading. For a slide that is not numbered, it is the ID.
 	Place        string
 	Section      Section
 	QuizSections []Section // of each of the Quizzes

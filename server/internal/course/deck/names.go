@@ -3,6 +3,7 @@ package deck
 import (
 	"cmp"
 	_ "embed"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -36,7 +37,7 @@ func SetPlaces(slides []Slide) {
 	counts := make(map[string]int)
 	for i := range slides {
 		s := &slides[i]
-		if s.Kind == Title || s.Kind == Figure || s.Kind == Summary {
+		if slices.Contains([]Kind{Title, Figure, Summary, Demo, Round}, s.Kind) {
 			s.Place = s.ID
 			continue
 		}

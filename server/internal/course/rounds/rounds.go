@@ -24,6 +24,7 @@ type Game struct {
 // A Round is one section's challenges.
 type Round struct {
 	Title      string
+	Anchor     string
 	Challenges []*lesson.Challenge
 }
 
@@ -40,7 +41,7 @@ func Of(l *lesson.Lesson) *Game {
 	}
 	g := &Game{Lesson: l}
 	for i, s := range l.Sections {
-		round, blocks, last := Round{Title: s.Title}, 0, i == len(l.Sections)-1
+		round, blocks, last := Round{Title: s.Title, Anchor: s.Anchor}, 0, i == len(l.Sections)-1
 		for _, b := range l.Blocks {
 			if b.Line < s.Line || !last && b.Line > l.Sections[i+1].Line {
 				continue
@@ -75,15 +76,21 @@ func (g *Game) Challenges() (all []*lesson.Challenge) {
 
 // Label names the round that has challenge x, such as "Round 1 of 4".
 func (g *Game) Label(say phrase.Catalog, x *lesson.Challenge) string {
-	i := slices.IndexFunc(g.Rounds, func(r Round) bool { return slices.Contains(r.Challenges, x) })
-	return say.Say("challenge.rounds.round", "n", strconv.Itoa(i+1), "of", strconv.Itoa(len(g.Rounds)))
+	return say.Say("challenge.rounds.round", "n", strconv.Itoa(g.indexOf(x)+1), "of", strconv.Itoa(len(g.Rounds)))
+}
+
+// indexOf returns the index of the round that has challenge x.
+func (g *Game) indexOf(x *lesson.Challenge) int {
+	return slices.IndexFunc(g.Rounds, func(r Round) bool { return slices.Contains(r.Challenges, x) })
 }
 
 // Pages groups the consecutive challenges that one page can play. A page has one scenario, one
 // level of detail, and the form fields of at most one challenge.
-func (g *Game) Pages() (pages [][]*lesson.Challenge) {
+func (g *Game) Pages() [][]*lesson.Challenge { return pagesOf(g.Challenges()) }
+
+func pagesOf(challenges []*lesson.Challenge) (pages [][]*lesson.Challenge) {
 	var last *lesson.Challenge
-	for _, x := range g.Challenges() {
+	for _, x := range challenges {
 		if last == nil || x.Run.Scenario != last.Run.Scenario || x.Detail != last.Detail || len(x.Knobs)+len(last.Knobs) > 0 {
 			pages = append(pages, nil)
 		}

@@ -7,19 +7,48 @@ import (
 	"strings"
 
 	"lockstep/server/internal/course/deck"
+	"lockstep/server/internal/course/rounds"
 	"lockstep/server/lesson"
+	"lockstep/server/room"
 	"lockstep/sim/strictyaml"
 	"lockstep/web/phrase"
 )
 
 // Check returns an error for each lesson and row that the talk names and the course lacks, apart
-// from those of [Talk.Warnings].
+// from those of [Talk.Warnings], or else one if the talk does not fit in a room.
 func (t *Talk) Check(course *lesson.Course) error {
 	var problems []error
 	for _, p := range t.Parts {
 		problems = append(problems, p.check(course))
 	}
-	return errors.Join(problems...)
+	if err := errors.Join(problems...); err != nil {
+		return err
+	}
+	for _, lang := range phrase.Languages {
+		if scenes := t.countScenes(course, lang); scenes > room.MaxScenes {
+			return t.errorf("a room holds at most %d scenes, and this talk has %d; split the talk", room.MaxScenes, scenes)
+		}
+	}
+	return nil
+}
+
+// countScenes returns the number of scenes that a room stores for a valid talk.
+func (t *Talk) countScenes(course *lesson.Course, lang string) (total int) {
+	for _, p := range t.Parts {
+		l, _ := course.Lesson(lang, p.Lesson)
+		scenes := len(l.Scenes)
+		if game := rounds.Of(l); game != nil {
+			scenes = len(game.Pages())
+		}
+		for _, s := range l.Slides.Deck {
+			if s.Kind == deck.Round {
+				pages, _ := rounds.Placed(course, lang, s.Round)
+				scenes += len(pages)
+			}
+		}
+		total += max(scenes, 1)
+	}
+	return total
 }
 
 // check tries every translation, because a room has the slides of its own language.
@@ -33,7 +62,7 @@ func (p *Part) check(course *lesson.Course) error {
 			}
 			return p.at.Errorf("%q: unknown lesson; %s", p.Lesson, strictyaml.Suggest(p.Lesson, slugs))
 		}
-		if err := p.checkRows(l); err != nil {
+		if err := errors.Join(p.checkRows(l), checkRounds(course, lang, l)); err != nil {
 			return err
 		}
 	}

@@ -9,9 +9,6 @@ import (
 	"lockstep/server/lesson"
 )
 
-// DemoPrefix starts the name of a live demo's row.
-const DemoPrefix = "demo:"
-
 // row is something that a talk can include. A slide's name covers all its pages.
 type row struct {
 	id, place string // see [deck.Slide]
@@ -44,7 +41,10 @@ func rowsOf(l *lesson.Lesson) (rows []row) {
 		}
 	}
 	for _, demo := range livedemo.Names() {
-		rows = append(rows, row{id: DemoPrefix + demo, place: DemoPrefix + demo, extra: !slices.Contains(l.LiveDemos, demo)})
+		id := deck.DemoPrefix + demo
+		if _, placed := sections[id]; !placed {
+			rows = append(rows, row{id: id, place: id, extra: !slices.Contains(l.LiveDemos, demo)})
+		}
 	}
 	return rows
 }

@@ -1,16 +1,18 @@
 // Package talks reads the ready-made talks: lessons in order, each with a choice of its rows. A row
-// is a slide, a poll or a live demo.
+// is a slide, a poll or a live demo. A talk that is written as one Markdown file has that file as its only lesson.
 package talks
 
 import (
 	"bytes"
 	"cmp"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"slices"
-	"strconv"
 
+	"lockstep/server/internal/course/deck"
 	"lockstep/server/lesson"
 	"lockstep/sim/strictyaml"
 	"lockstep/web/phrase"
@@ -19,10 +21,7 @@ import (
 // File defines the talks.
 const File = "talks.yaml"
 
-const (
-	maxFileSize = 256 << 10
-	maxMinutes  = 600
-)
+const maxFileSize = 256 << 10
 
 // Talk is a lecture that a room can open with.
 type Talk struct {
@@ -32,7 +31,8 @@ type Talk struct {
 	Parts        []Part
 	BuiltIn      bool
 
-	at strictyaml.Value
+	at   strictyaml.Value // its entry in File, or else
+	file *deck.Talk       // its front matter
 }
 
 // Part is one lesson of a talk.
@@ -58,15 +58,26 @@ type note struct {
 // Text holds a string's translations, by language.
 type Text map[string]string
 
-// In returns the translation for a language, or else the English text.
-func (t Text) In(lang string) string { return cmp.Or(t[lang], t[phrase.Languages[0]]) }
+// In returns the translation for a language, or else the first that exists.
+func (t Text) In(lang string) string {
+	text := t[lang]
+	for _, other := range phrase.Languages {
+		text = cmp.Or(text, t[other])
+	}
+	return text
+}
 
-// Errorf returns an error at the talk's line.
-func (t *Talk) Errorf(format string, args ...any) error { return t.at.Errorf(format, args...) }
+// errorf returns an error at the talk's line.
+func (t *Talk) errorf(format string, args ...any) error {
+	if t.file != nil {
+		return fmt.Errorf("%s:%d: %s", t.file.File, t.file.Line, fmt.Sprintf(format, args...))
+	}
+	return t.at.Errorf(format, args...)
+}
 
 // Load returns the talks of builtIn, which may be nil, with those that tree adds or replaces by ID.
-// It leaves out invalid talks, and returns the rest along with their errors.
-func Load(builtIn, tree fs.FS) (list []*Talk, err error) {
+// course holds tree's Markdown files. Load leaves out invalid talks, and returns the rest along with their errors.
+func Load(builtIn, tree fs.FS, course *lesson.Course) (list []*Talk, err error) {
 	if builtIn != nil {
 		if list, err = read(builtIn); err != nil {
 			return nil, err
@@ -74,12 +85,20 @@ func Load(builtIn, tree fs.FS) (list []*Talk, err error) {
 		for _, t := range list {
 			t.BuiltIn = true
 		}
-		if sameFile(builtIn, tree) {
-			return list, nil
+	}
+	var own []*Talk
+	if builtIn == nil || !sameFile(builtIn, tree, File) {
+		own, err = read(tree)
+	}
+	shipped, added := fromFiles(builtIn, tree, course)
+	for _, t := range added {
+		if other := Find(own, t.ID); other != nil {
+			err = errors.Join(err, t.errorf("the talk %q also has the id %q; rename one", other.Title.In(""), t.ID))
+		} else {
+			own = append(own, t)
 		}
 	}
-	own, err := read(tree)
-	for _, t := range own {
+	for _, t := range slices.Concat(shipped, own) {
 		if i := index(list, t.ID); i >= 0 {
 			list[i] = t
 		} else {
@@ -89,13 +108,13 @@ func Load(builtIn, tree fs.FS) (list []*Talk, err error) {
 	return list, err
 }
 
-// sameFile reports whether tree has the built-in file. It reads no more than that file's length.
-func sameFile(builtIn, tree fs.FS) bool {
-	want, err := fs.ReadFile(builtIn, File)
+// sameFile reports whether tree has a built-in file. It reads no more than that file's length.
+func sameFile(builtIn, tree fs.FS, file string) bool {
+	want, err := fs.ReadFile(builtIn, file)
 	if err != nil {
 		return false
 	}
-	f, err := tree.Open(File)
+	f, err := tree.Open(file)
 	if err != nil {
 		return false
 	}
@@ -117,14 +136,26 @@ func index(list []*Talk, id string) int {
 }
 
 // Notes returns what the talks give the presenter to say about a lesson's slides, by the slide's ID.
-// A room does not store its talk, so they apply wherever the lesson is presented. Later talks win.
-func Notes(list []*Talk, l *lesson.Lesson, lang string) map[string]string {
-	notes, slides := make(map[string]string), slidesOf(rowsOf(l))
+// Notes apply wherever the lesson is presented, but those of the given talk, which may be nil, replace the others.
+func Notes(list []*Talk, given *Talk, l *lesson.Lesson, lang string) map[string][]string {
+	notes := collectNotes(list, l, lang)
+	if given != nil {
+		maps.Copy(notes, collectNotes([]*Talk{given}, l, lang))
+	}
+	return notes
+}
+
+func collectNotes(list []*Talk, l *lesson.Lesson, lang string) map[string][]string {
+	notes, slides := make(map[string][]string), slidesOf(rowsOf(l))
 	for _, t := range list {
 		for _, p := range t.Parts {
 			for _, n := range p.notes {
-				if named := n.usual(slides); p.Lesson == l.Slug && len(named) > 0 {
-					notes[named[0].id] = n.say.In(lang)
+				named := n.usual(slides)
+				if p.Lesson != l.Slug || len(named) == 0 {
+					continue
+				}
+				if id, text := named[0].id, n.say.In(lang); !slices.Contains(notes[id], text) {
+					notes[id] = append(notes[id], text)
 				}
 			}
 		}
@@ -158,7 +189,7 @@ func readTalk(v strictyaml.Value) (*Talk, error) {
 	t := &Talk{at: v}
 	err := v.Fields(map[string]strictyaml.Reader{
 		"id":      strictyaml.Into(&t.ID, strictyaml.Identifier),
-		"minutes": strictyaml.Into(&t.Minutes, parseMinutes),
+		"minutes": strictyaml.Into(&t.Minutes, deck.ParseMinutes),
 		"title":   t.Title.read,
 		"about":   t.About.read,
 		"lessons": func(v strictyaml.Value) error { return v.Each("[{lesson: the-first-lock}]", t.readPart) },
@@ -167,14 +198,6 @@ func readTalk(v strictyaml.Value) (*Talk, error) {
 		err = v.Errorf("lessons: name at least one, such as [{lesson: the-first-lock}]")
 	}
 	return t, err
-}
-
-func parseMinutes(text string) (int, error) {
-	n, err := strconv.Atoi(text)
-	if err != nil || n < 1 || n > maxMinutes {
-		return 0, errors.New("expected a whole number from 1 to " + strconv.Itoa(maxMinutes))
-	}
-	return n, nil
 }
 
 func (t *Talk) readPart(v strictyaml.Value) error {
@@ -210,6 +233,9 @@ func intoNames(list *[]name) strictyaml.Reader {
 
 func (p *Part) readNotes(v strictyaml.Value) error {
 	return v.Entries("{~title: Welcome the class.}", func(row string, v strictyaml.Value) error {
+		if v.IsNull() {
+			return v.Errorf("the note has no text; a comma ends a note inside { }, so put each note on its own line")
+		}
 		n := note{name: name{row, v}}
 		err := n.say.read(v)
 		p.notes = append(p.notes, n)
@@ -225,6 +251,11 @@ func (t *Text) read(v strictyaml.Value) error {
 			(*t)[lang] = text
 			return nil
 		})
+	}
+	for _, lang := range phrase.Languages {
+		if _, ok := v.Get(lang); ok {
+			return v.Fields(known) // any one language is enough
+		}
 	}
 	return v.Translations(known, phrase.Languages[0])
 }

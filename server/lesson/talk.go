@@ -1,0 +1,137 @@
+package lesson
+
+import (
+	"cmp"
+	"html/template"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+
+	"lockstep/server/internal/course/deck"
+	"lockstep/server/internal/course/livedemo"
+	"lockstep/sim/strictyaml"
+	"lockstep/web/phrase"
+)
+
+const exampleTalk = "talk: {id: week-3, minutes: 45}"
+
+// talkReaders parse the blocks that only a talk has. In a lesson, these labels mean ordinary code.
+var talkReaders = map[string]func(*compiler, location, []byte) (*blockNode, error){
+	"demo":  (*compiler).readDemo,
+	"round": (*compiler).readRound,
+}
+
+var (
+	talkBlockKey = regexp.MustCompile(`^\s*\{?(?:name|from)\s*[:：]`)
+
+	demoHTML  = template.Must(template.New("demo").Parse("<p><b>{{.Title}}</b></p>\n"))
+	roundHTML = template.Must(template.New("round").Parse(`<p><a href="{{.Lesson}}"><code>{{.String}}</code></a></p>` + "\n"))
+)
+
+// Talks returns every version of the files that are talks, with a file's translations after it. A
+// deferred one has only its front matter, until [Course.Lesson] looks it up.
+func (c *Course) Talks() (list []*Lesson) {
+	for _, slug := range c.slugs {
+		for _, lang := range phrase.Languages {
+			if l := c.lessons[slug][lang]; l != nil && l.Talk != nil {
+				list = append(list, l)
+			}
+		}
+	}
+	return list
+}
+
+// readTalk reads the front matter's talk key. Other tools use that key too, so a value with neither
+// of Lockstep's keys leaves the file a lesson.
+func (l *Lesson) readTalk(f matterField) error {
+	_, hasID := f.value.Get("id")
+	_, hasMinutes := f.value.Get("minutes")
+	if !hasID && !hasMinutes {
+		l.warnf(f.line, "talk is ignored, so this file is a lesson; to make it a talk, write %s", exampleTalk)
+		return nil
+	}
+	t := &deck.Talk{File: l.File, Line: f.line}
+	err := f.value.Fields(map[string]strictyaml.Reader{
+		"id":      strictyaml.Into(&t.ID, strictyaml.Identifier),
+		"minutes": strictyaml.Into(&t.Minutes, deck.ParseMinutes),
+	}, "id")
+	if err == nil {
+		l.Talk = t
+	}
+	return err
+}
+
+// shareTalks makes every translation of a talk the same talk.
+func shareTalks(docs []*document) {
+	bySlug := make(map[string]*deck.Talk)
+	for _, d := range docs {
+		bySlug[d.lesson.Slug] = cmp.Or(bySlug[d.lesson.Slug], d.lesson.Talk)
+	}
+	for _, d := range docs {
+		own, shared := d.lesson.Talk, bySlug[d.lesson.Slug]
+		if own != nil && (own.ID != shared.ID || own.Minutes != shared.Minutes) {
+			d.lesson.warnf(own.Line, "talk is ignored, because it differs from %s:%d; make them equal, or remove this one", shared.File, shared.Line)
+		}
+		d.lesson.Talk = shared
+	}
+}
+
+// warnOfTalkBlock explains why a talk's block appears as code in a lesson.
+func (c *compiler) warnOfTalkBlock(n *ast.FencedCodeBlock, kind string) {
+	isTalkKind := kind == string(deck.Demo) || kind == string(deck.Round)
+	if isTalkKind && talkBlockKey.Match(n.Lines().Value(c.source)) {
+		c.lesson.warnf(c.at(n).line, "a %s block is shown as code, except in a talk; add %s to the front matter", kind, exampleTalk)
+	}
+}
+
+func (c *compiler) readDemo(at location, text []byte) (*blockNode, error) {
+	d := new(deck.DemoBlock)
+	err := readYAML(at, "demo", text, map[string]strictyaml.Reader{"name": strictyaml.Into(&d.Name, oneOf(livedemo.Names()...))}, "name")
+	if err != nil {
+		return nil, err
+	}
+	d.Title = c.phrases.Say("room.demo.name." + d.Name)
+	if l := c.lesson; !slices.Contains(l.LiveDemos, d.Name) {
+		l.LiveDemo, l.LiveDemos = d.Name, append(l.LiveDemos, d.Name)
+	}
+	return &blockNode{part: d, html: demoHTML, structure: d.Name}, c.checkPlacedOnce(at, "demo", d.Name)
+}
+
+// readRound parses a round block. Package talks checks that the round exists.
+func (c *compiler) readRound(at location, text []byte) (*blockNode, error) {
+	r := new(deck.RoundBlock)
+	err := readYAML(at, "round", text, map[string]strictyaml.Reader{"from": func(v strictyaml.Value) error {
+		from, err := v.Text()
+		r.Lesson, r.Anchor, _ = strings.Cut(from, "#")
+		if err != nil || r.Lesson == "" || r.Anchor == "" {
+			return v.Errorf("expected a lesson and the anchor of a heading, without spaces, such as break-the-shop#round-3")
+		}
+		if target := c.targets[c.localPath(r.Lesson)]; target != nil { // a file's name, as in a link
+			r.Lesson = target.lesson.Slug
+		}
+		r.Line = v.Line()
+		return nil
+	}}, "from")
+	if err != nil {
+		return nil, err
+	}
+	return &blockNode{part: r, html: roundHTML, structure: r.String()}, c.checkPlacedOnce(at, "round", r.String())
+}
+
+// checkPlacedOnce refuses a repeated demo or round, whose votes a room could not tell apart.
+func (c *compiler) checkPlacedOnce(at location, kind, name string) error {
+	for _, b := range c.lesson.Blocks {
+		if b.Kind == kind && b.structure == name {
+			return at.errorf("the talk already has the %s %s at line %d; remove one block", kind, name, b.Line)
+		}
+	}
+	return nil
+}
+
+func (c *compiler) readRoundNotes(to *deck.RoundNotes) strictyaml.Reader {
+	return func(v strictyaml.Value) error {
+		return v.Fields(map[string]strictyaml.Reader{"vote": c.paragraphs(&to.Vote), "won": c.paragraphs(&to.Won), "table": c.paragraphs(&to.Table)})
+	}
+}
