@@ -68,7 +68,7 @@ func (c *compiler) extractSlides(doc *ast.Document) {
 		}
 		slides.Decided[p.ID] = p.decided
 		for _, f := range c.figures {
-			if f.scene == p.Scene {
+			if f.scene == p.Scene && !b.isTalk() { // a talk's paragraphs are only spoken
 				slides.Premises[p.ID] = withoutImages(append(leadIn(f), leadIn(s)...))
 			}
 		}
@@ -95,8 +95,10 @@ func (c *compiler) slideLink(element string) string {
 	address := href[1]
 	isRelative := !externalURL.MatchString(address) && strings.IndexAny(address, "#/") != 0
 	switch {
+	case webURL.MatchString(address) && text == address:
+		return linkTo(address)
 	case webURL.MatchString(address):
-		return linkTo(address) + `<span data-address="` + address + `"></span>` // the handout prints it
+		return linkTo(address) + `<span data-address="` + address + `"></span>` // for the projector and the handout
 	case isRelative && c.lesson.Talk != nil:
 		return linkTo("../../" + c.lesson.Lang + "/lesson/" + address)
 	}

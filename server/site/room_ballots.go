@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 
 	"lockstep/internal/playground/tap"
 	"lockstep/server/attempt"
@@ -14,31 +15,16 @@ import (
 	"lockstep/web/phrase"
 )
 
-// ballot holds the moves of a challenge, which take many runs to derive.
-type ballot struct {
-	options []ballotOption
-	right   int // -1 if none wins
-}
-
-type ballotKey struct {
-	lang      string
-	challenge *lesson.Challenge
-}
-
-// ballotOf returns a challenge's ballot, which all rooms share. A failure is not cached.
-func (c *roomContent) ballotOf(ctx context.Context, lang string, x *lesson.Challenge) (_ *ballot, err error) {
-	if cached, ok := c.ballots.Load(ballotKey{lang, x}); ok {
-		return cached.(*ballot), nil
+// remember returns the value that cache holds for key, or else computes and stores it. A failure is not stored.
+func remember[V any](cache *sync.Map, key any, compute func() (V, error)) (V, error) {
+	if v, ok := cache.Load(key); ok {
+		return v.(V), nil
 	}
-	b := new(ballot)
-	if b.options, err = c.ballotOptions(ctx, lang, x); err != nil {
-		return nil, err
+	v, err := compute()
+	if err == nil {
+		cache.Store(key, v)
 	}
-	if b.right, err = c.winningOption(ctx, x, b.options); err != nil {
-		return nil, err
-	}
-	c.ballots.Store(ballotKey{lang, x}, b)
-	return b, nil
+	return v, err
 }
 
 // ballotQuestion returns the poll in which a room chooses its move in x. It returns nil if no
@@ -46,12 +32,16 @@ func (c *roomContent) ballotOf(ctx context.Context, lang string, x *lesson.Chall
 //
 // The question has no [room.SavedAnswer], because a class's win is not a learner's progress.
 func (c *roomContent) ballotQuestion(ctx context.Context, x *lesson.Challenge) (*room.Question, error) {
-	b, err := c.ballotOf(ctx, x.Lang, x)
-	if err != nil || b.right < 0 {
+	options, err := c.ballotOptions(ctx, x.Lang, x)
+	if err != nil {
 		return nil, err
 	}
-	q := &room.Question{ID: challengeName(x), Ask: make(room.Text), Right: b.right}
-	for _, o := range b.options {
+	right, err := remember(&c.winners, x, func() (int, error) { return c.winningOption(ctx, x, options) })
+	if right < 0 {
+		return nil, err
+	}
+	q := &room.Question{ID: challengeName(x), Ask: make(room.Text), Right: right}
+	for _, o := range options {
 		q.Options = append(q.Options, room.Text{moveEntry: o.key})
 	}
 	for _, lang := range phrase.Languages {
@@ -59,15 +49,15 @@ func (c *roomContent) ballotQuestion(ctx context.Context, x *lesson.Challenge) (
 		if !ok {
 			translated = x
 		}
-		labeled, err := c.ballotOf(ctx, lang, translated)
+		labeled, err := c.ballotOptions(ctx, lang, translated)
 		if err != nil {
 			return nil, err
 		}
-		if !slices.EqualFunc(labeled.options, b.options, func(a, b ballotOption) bool { return a.key == b.key }) {
-			labeled = b
+		if !slices.EqualFunc(labeled, options, func(a, b ballotOption) bool { return a.key == b.key }) {
+			labeled = options
 		}
 		q.Ask[lang] = string(translated.Ask)
-		for i, o := range labeled.options {
+		for i, o := range labeled {
 			q.Options[i][lang] = o.label()
 		}
 	}
@@ -76,7 +66,15 @@ func (c *roomContent) ballotQuestion(ctx context.Context, x *lesson.Challenge) (
 
 // ballotOptions returns the taps and cards of x's page. It returns none if a move needs more than
 // one tap, or a typed command.
-func (c *roomContent) ballotOptions(ctx context.Context, lang string, x *lesson.Challenge) (options []ballotOption, err error) {
+func (c *roomContent) ballotOptions(ctx context.Context, lang string, x *lesson.Challenge) ([]ballotOption, error) {
+	type key struct {
+		lang      string
+		challenge *lesson.Challenge
+	}
+	return remember(&c.options, key{lang, x}, func() ([]ballotOption, error) { return c.deriveOptions(ctx, lang, x) })
+}
+
+func (c *roomContent) deriveOptions(ctx context.Context, lang string, x *lesson.Challenge) (options []ballotOption, err error) {
 	if x.Solved.Interventions() > 1 {
 		return nil, nil
 	}
@@ -115,8 +113,8 @@ func (c *roomContent) isOutdated(v *roomRequest, q *room.Question) bool {
 	if !ok {
 		return true
 	}
-	b, err := c.ballotOf(v.r.Context(), v.roomLang, x)
-	return err == nil && !slices.EqualFunc(q.Options, b.options, func(stored room.Text, o ballotOption) bool {
+	options, err := c.ballotOptions(v.r.Context(), v.roomLang, x)
+	return err == nil && !slices.EqualFunc(q.Options, options, func(stored room.Text, o ballotOption) bool {
 		return sameMove(readOption(stored, v.roomLang), o)
 	})
 }

@@ -24,7 +24,7 @@ type roomContent struct {
 	stage   *stageBuilder
 	log     *slog.Logger
 
-	ballots sync.Map // *ballot by ballotKey
+	options, winners sync.Map // of the ballots, which take many runs to derive and are the same in every room
 }
 
 // topic returns what a room presents: the lesson with the given slug, or else one scenario with

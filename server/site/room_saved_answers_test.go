@@ -32,9 +32,9 @@ func TestVotesAreSavedAsLessonAnswers(t *testing.T) {
 		t.Fatal(err)
 	}
 	outliner, kinds := &outliner{course: course, phrases: catalogs}, make(map[string]int)
-	content := &roomContent{course: course, phrases: catalogs}
+	content := &roomContent{course: course, library: library, phrases: catalogs}
 	for _, l := range outliner.outline("zh").Lessons {
-		polls := withSavedAnswers(l.Lesson, content.lessonQuestions(l.Lesson))
+		polls := content.lessonTopic(l.Lang, l.Lesson).Questions
 		for _, q := range l.Questions {
 			var parts []string
 			joiner := ""

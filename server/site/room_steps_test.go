@@ -89,8 +89,8 @@ func TestASlideKeepsALinksAddressForTheHandout(t *testing.T) {
 	s := newLessonRooms(t, "- [Redlock](https://redis.io/locks)\n- [Next](b)\n")
 	code, key := s.open(url.Values{"lesson": {"a"}})
 	page := readBody(t, s.do("GET", "/en/room/"+code+"/drive", nil, key))
-	if !strings.Contains(page, `<li>Redlock<span data-address="https://redis.io/locks"></span></li>`) || !strings.Contains(page, "<li>Next</li>") {
-		t.Error("the slide lacks the address of its external link, or has a link")
+	if !strings.Contains(page, `<li><a href="https://redis.io/locks" target="_blank" rel="noopener noreferrer">Redlock</a><span data-address="https://redis.io/locks"></span></li>`) || !strings.Contains(page, "<li>Next</li>") {
+		t.Error("the slide lacks its external link or that address, or links to a lesson")
 	}
 }
 

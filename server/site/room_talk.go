@@ -42,7 +42,7 @@ func (c *roomContent) talk(lang, id string) (o opening, ok bool) {
 			outline[nextLessonPrefix+t.Parts[i+1].Lesson] = true
 		}
 		if i == 0 {
-			outline[talkPrefix+t.ID] = true
+			outline[talkPrefix+t.ID] = false // it is not a row to visit
 			o.Slide = topic.Slide
 		}
 		first := len(o.Scenes)
@@ -83,7 +83,7 @@ func (c *roomContent) outlineOf(lang string, l *lesson.Lesson, topic room.Topic,
 func (c *roomContent) talkOf(v *roomRequest) *talks.Talk {
 	first := v.scenes[0].Lesson
 	for _, t := range c.talks {
-		if v.outlines[first][talkPrefix+t.ID] {
+		if _, ok := v.outlines[first][talkPrefix+t.ID]; ok {
 			return t
 		}
 	}

@@ -38,7 +38,7 @@ func playTalk(t *testing.T, s roomSite, lang, id string) (visited []string, line
 		outline, at := state.Outlines[slug], "/"+lang+"/room/"+code
 		rows, steps := outlineIn(t, readBody(t, s.do("GET", at+"/outline?lesson="+slug, nil, opened.Cookies()...)))
 		l, _ := s.site.config.Course.Lesson(lang, slug)
-		notes := talks.Notes(s.site.config.Talks, l, lang)
+		notes := talks.Notes(s.site.config.Talks, nil, l, lang)
 		isChosen := func(key string) bool {
 			if chosen, ok := outline[strings.TrimSuffix(key+"@"+rows[key]["data-mark"], "@")]; ok {
 				return chosen
@@ -57,7 +57,7 @@ func playTalk(t *testing.T, s roomSite, lang, id string) (visited []string, line
 			visited = append(visited, slug+" "+key)
 			words := strings.Fields(step.Label)
 			lines += fmt.Sprintf("%s: %s\n", key, strings.Join(words[:min(len(words), 16)], " "))
-			if !l.IsRounds && notes[key] == "" && slices.ContainsFunc(l.Slides.Deck, func(s deck.Slide) bool { return s.ID == key && s.Notes == "" }) {
+			if !l.IsRounds && len(notes[key]) == 0 && slices.ContainsFunc(l.Slides.Deck, func(s deck.Slide) bool { return s.ID == key && s.Notes == "" }) {
 				t.Errorf("%s, %s: the slide %s of %s has no notes", id, lang, key, slug)
 			}
 		}
@@ -76,7 +76,7 @@ func TestBuiltInTalks(t *testing.T) {
 	c := newCourseRooms(t).site.config
 	c.Demos = livepage.NewHost(c.Rooms.(*rooms.Rooms), new(countingLauncher))
 	var err error
-	if c.Talks, err = talks.Load(nil, lessons.FS); err != nil || len(c.Talks) != 3 {
+	if c.Talks, err = talks.Load(lessons.FS, lessons.FS, c.Course); err != nil || len(c.Talks) != 3 {
 		t.Fatalf("%d talks: %v", len(c.Talks), err)
 	}
 	s := roomSite{t, buildSite(t, c)}

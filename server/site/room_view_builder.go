@@ -40,12 +40,12 @@ func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host 
 		if i == v.index {
 			x.Templates = append(x.Templates, page)
 			continue
-		} else if v.demo != nil || !v.scenes[i].Offered && !v.scenes[v.topic].SameTopic(v.scenes[i]) {
-			continue // the page reloads after a demo, and for another topic
 		}
-		if page.Stage.Challenge != nil {
-			continue // it also reloads after a round
-		} else if _, challenge := b.content.challengeIn(v.lang, &v.scenes[i]); challenge != nil {
+		inOtherTopic := !v.scenes[i].Offered && !v.scenes[v.topic].SameTopic(v.scenes[i])
+		if v.demo != nil || page.Stage.Challenge != nil || inOtherTopic {
+			continue // the page reloads after a demo or a round, and for another topic
+		}
+		if _, challenge := b.content.challengeIn(v.lang, &v.scenes[i]); challenge != nil {
 			x.RoundScenes = append(x.RoundScenes, i)
 			continue
 		}

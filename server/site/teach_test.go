@@ -202,7 +202,7 @@ func TestTalksOnAHostedServer(t *testing.T) {
 	var err error
 	c.Talks, err = talks.Load(nil, fstest.MapFS{talks.File: {Data: []byte(`
 - {id: both, title: <Both>, lessons: [{lesson: first, notes: {~title: Say <b>hello}}, {lesson: second, only: ["demo:failover"]}]}
-- {id: stale, title: Stale, lessons: [removed]}`)}})
+- {id: stale, title: Stale, lessons: [removed]}`)}}, c.Course)
 	if err != nil {
 		t.Fatal(err)
 	}

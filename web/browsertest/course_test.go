@@ -27,7 +27,7 @@ func lessonSlugs(t *testing.T) (slugs []string) {
 		t.Fatalf("no lessons: %v", err)
 	}
 	for _, file := range files {
-		if file != "break-the-shop.en.md" { // the rounds are played on the stage
+		if file != "break-the-shop.en.md" && !strings.HasPrefix(file, "talk-") { // the rounds and the talks are outside the course
 			slugs = append(slugs, strings.TrimSuffix(file, ".en.md"))
 		}
 	}

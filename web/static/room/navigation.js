@@ -5,7 +5,7 @@ import { stage } from "./dom.js";
 import { captionTime, inRounds, isVariant } from "./guide.js";
 import { addressOf, currentSlide, showsText, slides } from "./outline.js";
 import { locate, timeOf } from "./position.js";
-import { inExtraScene, inRoomScene, onScene } from "./scene.js";
+import { inExtraScene, inRoomScene, onScene, sceneTemplate } from "./scene.js";
 import { snapshot, viewerReady } from "./snapshot.js";
 import { send } from "./socket.js";
 import { onChange, report, state } from "./state.js";
@@ -128,7 +128,9 @@ export async function goTo(to, animate) {
     const opens = to === picturesOf(to.row)[0];
     if (!await enterSlide(to.row, opens && (animate || to.kind !== "free"))) return false;
     // For another lesson or page of the rounds, the page reloads, and finds the figure where it was left.
-    if (!ownPart.rows.includes(to.row) || inDemo || (inRounds() && !inRoomScene()) || showsText() || to.kind === "free") return true;
+    const crossesRounds = !inRoomScene() && (inRounds() || sceneTemplate()?.hasAttribute("data-rounds"));
+    const reloads = !ownPart.rows.includes(to.row) || inDemo || crossesRounds;
+    if (reloads || showsText() || to.kind === "free") return true;
     if (!opens) await until(viewerReady, runTimeoutMs);
     if (!opens && !isThere()) await (inRounds() ? moveGame : moveFigure)(to, false);
   } else {

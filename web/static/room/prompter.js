@@ -25,8 +25,14 @@ function drawCount() {
   setText(part("pressed"), done === undefined || total === 0 ? "" : `${done}/${total}`);
 }
 
-/** @type {HTMLElement | undefined} */
-let drawnSlide;
+/** Returns the key of the notes for the current step of a round. */
+function roundStep() {
+  const { phase, challenge } = stateOf(stage);
+  if (phase === "finished") return "~table";
+  return `${challenge} ${phase === "solved" || phase === "watched" ? "won" : "vote"}`;
+}
+
+let drawnKeys = "";
 
 function draw() {
   const slide = currentSlide();
@@ -36,11 +42,11 @@ function draw() {
   setText(part("upcoming"), words);
   if (!isPressing()) find(".present-tools")?.classList.toggle("needs-key", isDemo);
   drawCount();
-  const key = inRounds() && !slide?.dataset.name ? stateOf(stage).phase !== "finished" && stateOf(stage).challenge : slide?.dataset.key;
-  for (const notes of all(".slide-notes")) show(notes, notes.dataset.key === key);
+  const keys = [slide?.dataset.key, inRounds() && !slide?.dataset.name && roundStep()];
+  for (const notes of all(".slide-notes")) show(notes, keys.includes(notes.dataset.key));
   show(find(".prompter .notes ol"), !slide?.dataset.name);
-  if (slide !== drawnSlide) find(".prompter-notes")?.scrollTo(0, 0);
-  drawnSlide = slide;
+  if (String(keys) !== drawnKeys) find(".prompter-notes")?.scrollTo(0, 0);
+  drawnKeys = String(keys);
 }
 
 if (part("prompter")) {

@@ -32,6 +32,8 @@ import { changed, onChange, state } from "./state.js";
 
 const retryMs = 3_000;
 export const linkPrefix = "then:";
+/** The first lesson's choice also names the talk that opened the room, which gives it its title and notes. */
+export const talkPrefix = "talk:";
 
 /**
  * @param {Document} page

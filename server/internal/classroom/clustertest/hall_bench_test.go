@@ -5,7 +5,9 @@ package clustertest
 import (
 	"encoding/csv"
 	"fmt"
+	"io"
 	"net/http"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -85,7 +87,8 @@ type hall struct {
 
 // BenchmarkHall has 300 phones at one address play the rounds against one server on SQLite. The
 // class chooses wrongly once in each challenge. In the challenge with the most moves, the first
-// poll stays open for 30 s, and the server is killed during the second.
+// poll stays open for 30 s, and the server is killed during the second. The room then moves into a
+// talk's round, for which every phone loads a page.
 func BenchmarkHall(b *testing.B) {
 	const phones = 300
 	choices, problems := choicesOfRounds(b), new(violations)
@@ -112,6 +115,10 @@ func BenchmarkHall(b *testing.B) {
 		h.play(c, c.right)
 	}
 
+	elapsed, pageBytes := h.enterRound("talk-distributed-locks", choices[0])
+	b.ReportMetric(elapsed.Seconds()*1000, "enter-round-ms")
+	b.ReportMetric(float64(pageBytes), "B/round-page")
+
 	slices.Sort(h.acks)
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(median(h.acks), "ack-median-ms")
@@ -122,6 +129,53 @@ func BenchmarkHall(b *testing.B) {
 	if lost := h.lostVotes(); lost > 0 {
 		b.Errorf("the CSV lacks %d acknowledged votes", lost)
 	}
+}
+
+// enterRound moves from a talk's title to the round that opens with c. It returns the time until
+// every phone has reloaded and reconnected, and the compressed size of their page.
+func (h *hall) enterRound(talk string, c choice) (elapsed time.Duration, pageBytes int64) {
+	h.moveTo("lesson=" + talk)
+	_, page := get(h.pageURL(""), nil)
+	row := regexp.MustCompile(`data-key="` + c.name + `"[^>]* data-index="(\d+)"`).FindStringSubmatch(page)
+	if row == nil {
+		h.t.Fatalf("%s has no round that opens with %s", talk, c.name)
+	}
+	index, _ := strconv.Atoi(row[1])
+	start := time.Now()
+	realtest.Must(h.t, h.presenter.do(room.Command{Do: "slide", Index: index, On: true}))
+	var reloads errgroup.Group
+	sizes := make([]int64, len(h.phones))
+	for i, phone := range h.phones {
+		reloads.Go(func() (err error) {
+			sizes[i], err = h.loadPage()
+			phone.mu.Lock()
+			defer phone.mu.Unlock()
+			phone.conn.Close() // it reconnects after its shortest backoff
+			phone.synced = false
+			return err
+		})
+	}
+	realtest.Must(h.t, reloads.Wait())
+	h.waitForAll("to be in the round", func(p *client) bool { return p.has("scene", `"index":`+row[1]) })
+	return time.Since(start), slices.Max(sizes)
+}
+
+// loadPage returns the compressed size of the audience's page.
+func (h *hall) loadPage() (int64, error) {
+	request, err := http.NewRequest(http.MethodGet, h.pageURL(""), nil)
+	if err != nil {
+		return 0, err
+	}
+	request.Header.Set("Accept-Encoding", "gzip")
+	reply, err := transport.RoundTrip(request)
+	if err != nil {
+		return 0, err
+	}
+	defer reply.Body.Close()
+	if reply.StatusCode != http.StatusOK {
+		return 0, fmt.Errorf("the round's page: %s", reply.Status)
+	}
+	return io.Copy(io.Discard, reply.Body)
 }
 
 func (h *hall) waitForAll(what string, holds func(*client) bool) {

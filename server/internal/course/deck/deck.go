@@ -71,11 +71,15 @@ type Omissions struct {
 // without one keeps its text, so that every screen shows the same thing.
 func Translate(slides, translation []Slide) []Slide {
 	slides = slices.Clone(slides)
+	isParallel := slices.EqualFunc(slides, translation, func(s, t Slide) bool { return s.Kind == t.Kind })
 	for i := range slides {
 		s := &slides[i]
 		j := slices.IndexFunc(translation, func(t Slide) bool { return t.Place == s.Place })
 		if j < 0 { // an anchor that comes from a heading's text differs by language
 			j = slices.IndexFunc(translation, func(t Slide) bool { return t.ID == s.ID && t.Kind == s.Kind })
+		}
+		if j < 0 && isParallel && s.ID == s.Place && s.Kind != Figure { // and a talk's IDs contain those anchors
+			j = i
 		}
 		if j < 0 {
 			continue

@@ -32,7 +32,7 @@ func loadCourse(t *testing.T, builtIn, tree fs.FS) *lesson.Course {
 // talkOf returns a talk of one lesson, with further keys in YAML.
 func talkOf(t *testing.T, slug, keys string) *Talk {
 	t.Helper()
-	list, err := Load(nil, fstest.MapFS{File: {Data: fmt.Appendf(nil, "- {id: t, title: T, lessons: [{lesson: %s, %s}]}", slug, keys)}})
+	list, err := Load(nil, fstest.MapFS{File: {Data: fmt.Appendf(nil, "- {id: t, title: T, lessons: [{lesson: %s, %s}]}", slug, keys)}}, new(lesson.Course))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -142,7 +142,7 @@ func TestAnchorNamesItsSection(t *testing.T) {
 			t.Errorf("%s includes %q (%v), want %q", keys, got, err, want)
 		}
 	}
-	if notes := Notes([]*Talk{talkOf(t, "bakery", "notes: {the-oven: Careful.}")}, l, "en"); len(notes) != 1 || notes["+2"] != "Careful." {
+	if notes := Notes([]*Talk{talkOf(t, "bakery", "notes: {the-oven: Careful.}")}, nil, l, "en"); len(notes) != 1 || !slices.Equal(notes["+2"], []string{"Careful."}) {
 		t.Errorf("notes = %v, want one on the section's first slide", notes)
 	}
 }

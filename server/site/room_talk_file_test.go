@@ -1,0 +1,88 @@
+package site
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"lockstep/server/internal/course/talks"
+)
+
+const ownTalk = "---\ntitle: Week 3\ntalk: {id: week-3}\n---\nSpoken welcome.\n\n" +
+	"## Play\n```round\nfrom: game#crash-it\n```\nSpoken rules.\n\n" +
+	"```quiz\n{id: why, kind: single, ask: Choose., answers: [{text: This, right: true}, {text: That, reply: Wrong.}]}\n```\n" +
+	"## Live\n```demo\nname: failover\n```\nSpoken log.\n\n" +
+	"## Watch\n\nSpoken answer.\n\n```scene\n{id: slow, scenario: S1.D, title: A slow holder}\n```\n" +
+	"```predict\n{id: safe, at: 50ms, ask: Predict., answers: [{text: Broken, when: violated(mutual-exclusion)}, {text: Safe, when: otherwise, reply: Wrong.}]}\n```\n" +
+	"## Read\n\n- [The lesson](breaking)\n"
+
+func newTalkRooms(t *testing.T) roomSite {
+	files := fstest.MapFS{
+		"breaking.en.md": {Data: []byte(challengeLesson)}, "w.en.md": {Data: []byte(ownTalk)},
+		"game.en.md":      {Data: []byte(strings.Replace(ownRounds, "id: guard-it", "id: guard-it\nnotes: {vote: Spoken vote., won: Spoken win., table: Spoken table.}", 1))},
+		"playground.yaml": {Data: []byte("rounds: game\ngroups: []\n")},
+		talks.File: {Data: []byte(`
+- {id: lecture, title: Our lecture, lessons: [{lesson: breaking, notes: {~title: Go slowly.}}]}
+- {id: revision, title: Our revision, lessons: [{lesson: breaking, notes: {~title: Go quickly.}}]}`)},
+	}
+	c := newSiteWithLessons(t, files).config
+	c.Rooms = newRoomSite(t, "").site.config.Rooms
+	var err error
+	if c.Talks, err = talks.Load(nil, files, c.Course); err != nil {
+		t.Fatal(err)
+	}
+	return roomSite{t, buildSite(t, c)}
+}
+
+func TestATalkPlacesItsRoundAndDemo(t *testing.T) {
+	s := newTalkRooms(t)
+	code, key := s.open(url.Values{"talk": {"week-3"}})
+	presenter, phone := readBody(t, s.do("GET", "/en/room/"+code+"/drive", nil, key)), readBody(t, s.do("GET", "/en/room/"+code, nil))
+	rows, steps := outlineIn(t, presenter)
+	var order []string
+	for _, step := range steps {
+		order = append(order, step.Row)
+	}
+	if got, want := slices.Compact(order), []string{"~title", "game/crash-it", "w/why", "demo:failover", "slow", "read~list"}; !slices.Equal(got, want) {
+		t.Errorf("the clicker visits %q, want %q", got, want)
+	}
+	if rows["w/why"]["data-index"] != rows["game/crash-it"]["data-index"] || strings.Contains(presenter, "data-changed") {
+		t.Errorf("the quiz is not in the round's scene, or the talk counts as edited: %v", rows)
+	}
+	for _, note := range strings.Fields("welcome rules vote win table log answer") {
+		if text := "Spoken " + note; !strings.Contains(presenter, text) || strings.Contains(phone, text) {
+			t.Errorf("%q is not for the presenter alone", text)
+		}
+	}
+	if !strings.Contains(phone, `en/lesson/breaking" target="_blank"`) {
+		t.Error("a phone cannot open the reading")
+	}
+	if n := strings.Count(phone, "<template data-scene="); n != 1 {
+		t.Errorf("the round's page carries %d scenes, want only its own", n)
+	}
+}
+
+func TestTalksOfOneLessonKeepTheirTitlesAndNotes(t *testing.T) {
+	s := newTalkRooms(t)
+	for id, note := range map[string]string{"lecture": "Go slowly.", "revision": "Go quickly."} {
+		code, key := s.open(url.Values{"talk": {id}})
+		page := readBody(t, s.do("GET", "/en/room/"+code+"/drive", nil, key))
+		if !strings.Contains(page, "<h2>Our "+id+"</h2>") || !strings.Contains(page, note) || strings.Count(page, "<p>Go ") != 1 {
+			t.Errorf("%s lacks its title or its note, or has the other talk's note", id)
+		}
+	}
+}
+
+func TestABallotIsComputedOnce(t *testing.T) {
+	c := roundsContent(t, ownRounds)
+	l, _ := c.course.Lesson("en", "game")
+	x, _ := l.Challenge("crash-it")
+	for range 2 {
+		if q, err := c.ballotQuestion(t.Context(), x); err != nil || q == nil {
+			t.Fatalf("the ballot is %v: %v", q, err)
+		}
+		c.stage = nil // it plays the runs
+	}
+}
