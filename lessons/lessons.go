@@ -11,7 +11,8 @@
 //	habits/counted-twice.yaml       a library pitfall, demonstrated by the scenario
 //	                                habit-counted-twice; see package habits
 //	playground.yaml                 the playground's groups; see package playground
-//	talks.yaml                      the ready-made talks; see package talks
+//	talk-distributed-locks.en.md    a talk, whose paragraphs are the speaker's notes
+//	talks.yaml                      talks made of lessons; see package talks
 //	glossary.yaml                   technical terms; see package glossary
 //	phrases/narrate.zh.yaml         interface text by key
 //	code/the-first-lock/lock.go     a code sample; see package code

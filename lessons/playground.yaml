@@ -5,7 +5,7 @@
 rounds: break-the-shop
 
 # Scenarios that only links open.
-unlisted: [check]
+unlisted: [check, last-item, two-orders]
 
 groups:
   - id: start-here

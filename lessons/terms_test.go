@@ -28,7 +28,7 @@ var (
 	exempt = regexp.MustCompile("`[^`]*`|\\]\\([^)]*\\)|\\{[#\\w-]+\\}|[(（][A-Za-z ]+[)）]")
 
 	textBlocks = []string{"scene", "predict", "quiz", "challenge", "exercise", "code", "note", "decision"}
-	textKeys   = []string{"title", "summary", "label", "say", "ask", "text", "reply", "right", "name", "means", "hints", "after", "advice", "cost"}
+	textKeys   = []string{"title", "summary", "label", "say", "ask", "text", "reply", "right", "name", "means", "hints", "after", "advice", "cost", "vote", "won", "table"}
 )
 
 func TestTermsAgree(t *testing.T) {

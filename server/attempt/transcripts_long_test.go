@@ -37,7 +37,10 @@ func TestLessonTranscripts(t *testing.T) {
 	l := newLearner(t)
 	stale := must(filepath.Glob(dir + "/*.txt"))
 	rounds, _ := l.course.Lesson("en", l.course.Rounds())
-	for _, source := range append(slices.Clone(l.course.Lessons("en")), rounds) {
+	for _, source := range append(slices.Concat(l.course.Lessons("en"), l.course.Talks()), rounds) {
+		if source.Lang != "en" {
+			continue
+		}
 		w := &transcriber{learner: l, say: coursetest.Phrases(t, "en")}
 		if w.lesson(must(source.Played())); w.text.Len() == 0 {
 			continue
@@ -101,6 +104,11 @@ func (w *transcriber) lesson(l *lesson.Lesson) {
 	for _, b := range l.Blocks {
 		if x, ok := b.Part.(*lesson.Challenge); ok {
 			w.challenge(x)
+		}
+		if p, ok := b.Part.(*lesson.Predict); ok && l.Talk != nil { // the speaker's notes assume its answer
+			w.heading("prediction "+p.ID, withoutTags(p.Ask))
+			right := slices.IndexFunc(p.Answers, func(a lesson.Answer) bool { return a.Right })
+			w.line("right", withoutTags(p.Answers[right].Text))
 		}
 	}
 }

@@ -154,7 +154,10 @@ func TestQuotedDurationsMatchTheSimulator(t *testing.T) {
 	}
 	c := builtInCourse(t)
 	for _, lang := range phrase.Languages {
-		for _, l := range c.Lessons(lang) {
+		for _, l := range slices.Concat(c.Lessons(lang), c.Talks()) {
+			if l.Lang != lang {
+				continue
+			}
 			text, err := lessons.FS.ReadFile(l.Slug + "." + lang + ".md")
 			if err != nil {
 				t.Fatal(err)

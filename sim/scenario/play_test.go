@@ -73,6 +73,8 @@ func TestLessonScenarios(t *testing.T) {
 		"two-permits":            "A B C",
 		"holder-crash":           "A B",
 		"idempotency":            "A",
+		"last-item":              "A B",
+		"two-orders":             "A B",
 		"late-charge":            "A B",
 		"provider-fenced":        "A B",
 		"provider-shared-key":    "A B",

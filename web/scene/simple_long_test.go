@@ -33,7 +33,10 @@ func TestLessonStopsAreLegible(t *testing.T) {
 		t.Fatal(err)
 	}
 	stops := 0
-	for _, l := range course.Pages("en") {
+	for _, l := range append(course.Pages("en"), course.Talks()...) {
+		if l.Lang != "en" {
+			continue
+		}
 		for _, s := range l.Scenes {
 			events, detail := simulate(&s.Run), s.Detail
 			if !detail.Simple() {

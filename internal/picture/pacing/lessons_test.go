@@ -41,7 +41,10 @@ func loadCourse(t *testing.T) (*lesson.Course, func(*run.Run) ([]trace.Event, er
 func TestLessonStepsAreShort(t *testing.T) {
 	course, play := loadCourse(t)
 	steps, phrases := 0, coursetest.Phrases(t, "en")
-	for _, l := range course.Pages("en") {
+	for _, l := range append(course.Pages("en"), course.Talks()...) {
+		if l.Lang != "en" {
+			continue
+		}
 		for _, s := range l.Scenes {
 			if !s.Detail.Simple() || s.Detail.Traffic() {
 				continue
