@@ -205,7 +205,7 @@ func (c *compiler) verifyChallenge(at location, x *Challenge) error {
 		return at.errorf("the goal %w", err)
 	}
 	if x.Goal.Met(events) {
-		return at.errorf("the goal %s is already met by the unmodified run; change the goal or the parameters", x.Goal)
+		return at.errorf("the goal %s is already met by the unmodified run; %s", x.Goal, c.adviceForMetGoal(x))
 	}
 	s, start := x.solution.at, events
 	if b := x.Breach(&x.Solved); b != nil {

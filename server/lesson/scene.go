@@ -8,6 +8,7 @@ import (
 
 	"github.com/yuin/goldmark/ast"
 
+	"lockstep/internal/flowyaml"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/run"
 	"lockstep/sim/strictyaml"
@@ -229,9 +230,11 @@ func (c *compiler) readStop(s *Scene, v strictyaml.Value) error {
 func readParams(to *[]run.Param) strictyaml.Reader {
 	return func(v strictyaml.Value) error {
 		return v.Entries("{lock.ttl: 30s}", func(name string, v strictyaml.Value) error {
-			text, err := v.Text()
-			*to = append(*to, run.Param{Name: name, Value: text})
-			return err
+			if v.IsNull() {
+				return v.Errorf("missing value; give one, or remove the parameter")
+			}
+			*to = append(*to, run.Param{Name: name, Value: flowyaml.Format(v)})
+			return nil
 		})
 	}
 }

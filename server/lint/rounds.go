@@ -1,6 +1,8 @@
 package lint
 
 import (
+	"slices"
+
 	"lockstep/server/internal/course/rounds"
 	"lockstep/server/lesson"
 	"lockstep/server/playground"
@@ -41,9 +43,27 @@ func (c *checker) checkRounds() {
 			tableIn = x.ID
 		}
 	}
+	c.checkRoundPages(game)
 	for _, lang := range phrase.Languages {
 		if game := rounds.Front(c.course, lang); game != nil && game.Lesson.Lang == lang && len(game.Omitted) > 0 {
 			c.advise(Problem{File: game.Lesson.File, Text: "the rounds do not show the text at " + lineList(game.Omitted) + "; move it into a challenge's ask or after, or into a last section without challenges"})
+		}
+	}
+}
+
+// checkRoundPages warns about a repair whose cards cannot appear on the page of its break.
+func (c *checker) checkRoundPages(game *rounds.Game) {
+	for _, round := range game.Rounds {
+		for i, x := range round.Challenges[1:] {
+			previous := round.Challenges[i]
+			repairsPrevious := previous.Kind == lesson.ChallengeBreak && len(x.Cards) > 0
+			if !repairsPrevious || slices.Contains(game.PageOf(x), previous) {
+				continue
+			}
+			blocks := game.Lesson.Blocks
+			line := blocks[slices.IndexFunc(blocks, func(b lesson.Block) bool { return b.ID == x.ID })].Line
+			c.warn(Problem{File: game.Lesson.File, Line: line, Text: "this repair opens on another page, so " + previous.ID +
+				" ends without its cards; give both the same scenario and detail and no knobs, and put the fault in the repair's params"})
 		}
 	}
 }
