@@ -190,7 +190,7 @@ func rewordParseError(text string) string {
 	case strings.HasPrefix(text, "unexpected argument , "):
 		return `unexpected argument ""` // kong would list every command
 	case strings.HasPrefix(text, `expected one of "lesson", `):
-		return "expected new lesson SLUG, new exercise SLUG, new scenario ID or new check --for LANGUAGE"
+		return "expected new lesson SLUG, new talk SLUG, new exercise SLUG, new scenario ID or new check --for LANGUAGE"
 	case strings.HasPrefix(text, "expected one of "):
 		return "expected a command, such as teach to give a talk, or serve to take the course" // kong would list only the first few
 	}

@@ -17,6 +17,8 @@ import (
 // dataFlag is the --data flag, which names the folder with the user's own files.
 type dataFlag struct {
 	Data string `placeholder:"DIR" env:"LOCKSTEP_DATA" help:"Data folder. Files in DIR/lessons extend or replace the built-in ones; by default, serve stores rooms and progress in DIR/lockstep.db."`
+
+	isLessons bool // Data is the lessons folder itself
 }
 
 // tree returns the built-in course files, overlaid with the user's.
@@ -24,14 +26,18 @@ func (d dataFlag) tree() (fs.FS, error) {
 	if d.Data == "" {
 		return lessons.FS, nil
 	}
+	flag := "--data"
+	if d.isLessons {
+		flag = "--lessons"
+	}
 	info, err := os.Stat(d.Data)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, usagef("--data: no such folder: %s", escape(d.Data))
+		return nil, usagef("%s: no such folder: %s", flag, escape(d.Data))
 	case err != nil:
-		return nil, fmt.Errorf("--data: %s", escape(err.Error()))
+		return nil, fmt.Errorf("%s: %s", flag, escape(err.Error()))
 	case !info.IsDir():
-		return nil, usagef("--data: %s is a file; it must be a folder", escape(d.Data))
+		return nil, usagef("%s: %s is a file; it must be a folder", flag, escape(d.Data))
 	}
 	return overlayUserFiles(d.userFiles(), lessons.FS), nil
 }
@@ -44,7 +50,12 @@ func overlayUserFiles(user, builtIn fs.FS) fs.FS {
 	return overlay{user, builtIn}
 }
 
-func (d dataFlag) lessons() string { return filepath.Join(d.Data, "lessons") }
+func (d dataFlag) lessons() string {
+	if d.isLessons {
+		return d.Data
+	}
+	return filepath.Join(d.Data, "lessons")
+}
 
 // userFiles returns the files in DIR/lessons under the names that loaders use.
 func (d dataFlag) userFiles() userfiles.FS {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"net"
 	"os"
 	"path/filepath"
@@ -14,8 +15,10 @@ import (
 	"strings"
 
 	"lockstep/lessons"
+	"lockstep/server/internal/course/talks"
 	"lockstep/server/internal/course/userfiles"
 	"lockstep/server/internal/editions"
+	"lockstep/sim/strictyaml"
 )
 
 var (
@@ -25,6 +28,8 @@ var (
 	exerciseStarter string
 	//go:embed starters/exercise.mjs.txt
 	exerciseProgram string
+	//go:embed starters/talk.md
+	talkStarter string
 	//go:embed starters/scenario.yaml
 	scenarioStarter string
 
@@ -37,6 +42,7 @@ const maxStarterName = 64
 
 type newCommand struct {
 	Lesson   newLessonCommand   `cmd:"" help:"Create a lesson with a scene and a prediction."`
+	Talk     newTalkCommand     `cmd:"" help:"Create a talk with a figure, a poll and a round."`
 	Exercise newExerciseCommand `cmd:"" help:"Create a lesson with a code exercise."`
 	Scenario newScenarioCommand `cmd:"" help:"Create a scenario."`
 	Check    newCheckCommand    `cmd:"" help:"Create a program that calls your lock, for lockstep check -- COMMAND."`
@@ -59,6 +65,31 @@ func (c *newLessonCommand) Run(env *environment) error {
 	}
 	fmt.Fprintf(env.stdout, "Created %s\n", escape(path))
 	c.printPreview(env, "en/lesson/"+c.Slug)
+	return nil
+}
+
+type newTalkCommand struct {
+	Slug          string `arg:"" optional:"" default:"my-talk" help:"Name of the file and the talk, such as week-3. Default: ${default}."`
+	starterFolder `embed:""`
+}
+
+// Run writes the starter talk.
+func (c *newTalkCommand) Run(env *environment) error {
+	if _, err := strictyaml.Identifier(c.Slug); err != nil {
+		return usagef("SLUG: %q: start with a letter, and use lowercase letters, digits and hyphens, such as week-3", c.Slug)
+	}
+	builtIn, err := new(serveCommand).loadContent(slog.New(slog.DiscardHandler))
+	if err != nil {
+		return err
+	}
+	if talks.Find(builtIn.talks, c.Slug) != nil {
+		return c.shadows("talk", c.Slug, c.Slug+".en.md")
+	}
+	path, err := c.writeLesson(c.Slug, talkStarter)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(env.stdout, "Created %s\n\nGive it, or preview it as you edit:\n  lockstep teach --lessons %s\n", escape(path), shellQuote(filepath.Dir(path)))
 	return nil
 }
 

@@ -115,6 +115,7 @@ func (c *serveCommand) announce(out io.Writer, s *services, address string) {
 	fmt.Fprintf(out, "Lockstep is at %s (Ctrl-C stops it)\n", address)
 	if c.teaching != nil {
 		c.teaching.announce(out, c.Data, s)
+		announceLessons(out, c.contentData(), "./lessons", c.lessons())
 	} else if s.demos != nil {
 		fmt.Fprintf(out, "Demo key (enter it on the presenter's page, and do not project it): %s\n", s.demos.Key())
 		if _, err := real.Program(); err != nil {

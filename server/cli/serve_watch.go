@@ -4,10 +4,12 @@ import (
 	"context"
 	"net/http"
 	"path/filepath"
+	"strings"
 	"sync"
 	"time"
 
 	"lockstep/internal/filewatch"
+	"lockstep/server/internal/classroom/laptop"
 	"lockstep/server/internal/course/userfiles"
 	"lockstep/server/internal/course/watch"
 	"lockstep/web"
@@ -16,22 +18,27 @@ import (
 // contentData returns the folder that holds lessons/. Plain --watch reads the current
 // folder, where lockstep new writes, but stores nothing there.
 func (c *serveCommand) contentData() dataFlag {
+	if c.teaching != nil && c.teaching.lessons != "" {
+		return dataFlag{Data: c.teaching.lessons, isLessons: true}
+	}
 	if c.Watch && (c.Data == "" || c.teaching != nil && c.teaching.defaultData) {
 		return dataFlag{Data: "."}
 	}
 	return c.dataFlag
 }
 
-// newWatcher returns nil without --watch.
+// newWatcher returns nil for serve without --watch.
 func (c *serveCommand) newWatcher() *filewatch.Watcher {
-	if !c.Watch {
+	if !c.Watch && c.teaching == nil {
 		return nil
 	}
 	paths := []string{c.contentData().lessons()}
 	if c.Assets != "" {
 		paths = append(paths, filepath.Join(c.Assets, web.Manifest))
 	}
-	return filewatch.New(userfiles.Ignored, paths...)
+	// The folder of --lessons may hold the database, which changes with every vote.
+	ignored := func(name string) bool { return userfiles.Ignored(name) || strings.HasPrefix(name, "lockstep.db") }
+	return filewatch.New(ignored, paths...)
 }
 
 // reloader replaces a running server's content.
@@ -40,6 +47,7 @@ type reloader struct {
 	services *services
 	handler  watch.Handler
 	retire   context.CancelFunc // releases the resources of the site being served
+	problems []string           // those of the content being served
 }
 
 // startSite serves the content and, if watcher is not nil, reloads it on every change.
@@ -55,15 +63,15 @@ func (c *serveCommand) startSite(ctx context.Context, s *services, first *conten
 		cancel()
 		return nil, nil, err
 	}
-	s.log.Info("watching for changes; pages show file paths and errors", "folder", c.contentData().lessons())
+	if c.Watch {
+		s.log.Info("watching for changes; pages show file paths and errors", "folder", c.contentData().lessons())
+	}
 	var running sync.WaitGroup
 	running.Go(func() {
 		for watcher.Wait(ctx) {
 			if err := r.reload(ctx); err != nil {
 				s.log.Error("cannot reload; serving the previous content", "err", err)
-				previous := *r.handler.Load()
-				previous.Problems = []string{err.Error()}
-				r.handler.Store(&previous)
+				r.keepPrevious([]string{err.Error()})
 			}
 		}
 	})
@@ -81,6 +89,11 @@ func (r *reloader) reload(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	// An invalid lesson is left out of the content, so a room would lose its slides in mid-talk.
+	if !r.command.Watch && addsProblem(r.problems, next.problems) {
+		r.keepPrevious(next.problems)
+		return nil
+	}
 	if err := r.services.storage.syncContent(next); err != nil {
 		return err
 	}
@@ -96,6 +109,20 @@ func (r *reloader) reload(ctx context.Context) (err error) {
 	return nil
 }
 
+// keepPrevious reports the problems that keep the saved files from being served.
+func (r *reloader) keepPrevious(problems []string) {
+	previous := *r.handler.Load()
+	previous.Problems = problems
+	r.handler.Store(&previous)
+	r.tellInstructor(laptop.FileStatus{Problems: problems, Stale: true})
+}
+
+func (r *reloader) tellInstructor(status laptop.FileStatus) {
+	if t := r.command.teaching; t != nil {
+		t.Files.Store(&status)
+	}
+}
+
 // publish starts serving new content. It updates the simulator first, so that a new page never
 // gets an old result.
 func (r *reloader) publish(ctx context.Context, next *content) error {
@@ -108,6 +135,8 @@ func (r *reloader) publish(ctx context.Context, next *content) error {
 	r.services.pool.ReloadLibrary(next.library)
 	r.services.hub.Reload(next.phrases, next.course)
 	r.handler.Store(&watch.Build{Version: next.watchVersion, Pages: pages, Library: next.library, Problems: next.problems})
+	r.problems = next.problems
+	r.tellInstructor(laptop.FileStatus{Problems: next.problems})
 	r.retire()
 	r.retire = cancel
 	return nil

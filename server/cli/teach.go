@@ -29,6 +29,8 @@ const (
 
 // teachCommand is serve with a laptop's defaults. The commands struct sets those of the flags.
 type teachCommand struct {
+	Lessons string `placeholder:"DIR" env:"LOCKSTEP_LESSONS" help:"Folder of your own talks and lessons, such as ./lessons. Rooms and classes stay in the data folder. Default: lessons in the data folder."`
+
 	serveCommand `embed:""`
 }
 
@@ -37,6 +39,8 @@ type teaching struct {
 	anyPort     bool // nothing depends on the port, so a busy one can be replaced
 	defaultData bool // the data folder is not the user's choice
 	busyPort    int  // the port that was replaced, or 0
+
+	lessons string // the folder of --lessons, or ""
 
 	*laptop.Laptop // set by start
 }
@@ -53,6 +57,12 @@ func (c *teachCommand) Run(env *environment, parsed *kong.Context) error {
 	c.teaching = &teaching{anyPort: !given("addr") && c.PublicURL == "", defaultData: c.Data == ""}
 	if host, _, err := net.SplitHostPort(c.Addr); err == nil && !slices.Contains([]string{"", "0.0.0.0", "::", "localhost", "127.0.0.1", "::1"}, host) {
 		return usagef("--addr: %q: teach must also answer at localhost; leave out the host, and choose the phones' address on the page or with --public-url", c.Addr)
+	}
+	if c.Lessons != "" {
+		var err error
+		if c.teaching.lessons, err = findLessons(c.Lessons); err != nil {
+			return err
+		}
 	}
 	if c.Redis != "" && !given("demos") {
 		c.Demos = false

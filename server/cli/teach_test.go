@@ -25,6 +25,8 @@ func TestTeach(t *testing.T) {
 		t.Setenv(name, home)
 	}
 	t.Setenv("BROWSER", "")
+	t.Chdir(t.TempDir())
+	saveFile(t, ".", "notes.md", "# Notes")
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	stdin, keyboard := io.Pipe()
@@ -65,6 +67,7 @@ func TestTeach(t *testing.T) {
 		t.Errorf("the data is said to be in %s: %v", data, err)
 	}
 	next("Talks offer the simulated shop")
+	next("The folder ./lessons is not in use. To give its talks, restart with --lessons ./lessons")
 	first := next("Choose a talk at ")
 	next("No browser opened")
 	key := redeem(first)

@@ -39,9 +39,10 @@ type teachView struct {
 	Classes []*classes.Managed
 	Class   string // the code of the selected one
 
-	Demos   string       // the key of the phrase that says whether live demos can start
-	Network *networkView // only for the ticket's browser
-	Ticket  bool         // the page can redeem a ticket
+	Demos   string             // the key of the phrase that says whether live demos can start
+	Network *networkView       // only for the ticket's browser
+	Files   *laptop.FileStatus // likewise
+	Ticket  bool               // the page can redeem a ticket
 }
 
 type talkCard struct {
@@ -98,6 +99,7 @@ func (p *teachPage) serve(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	if p.isInstructor(r) {
+		x.Files = p.laptop.Files.Load()
 		x.Network = &networkView{URL: p.laptop.URL(), Former: p.laptop.Former(), Options: p.laptop.Options(), NeedsWSLSetup: p.laptop.NeedsWSLSetup()}
 	}
 	v := p.layout.view(lang, "teach")

@@ -33,6 +33,11 @@ var Merged = map[string]string{
 
 // formerAnchors lists, by page and heading, the released anchors whose subject that heading now covers.
 var formerAnchors = map[string]map[string][]string{
+	"authoring": {
+		"1-create-the-files":  {"3-write-the-exercises-programs"},
+		"3-write-the-lesson":  {"4-write-the-lesson"},
+		"4-check-and-publish": {"5-check-and-publish"},
+	},
 	"check":   {"the-check-command": {"checking-a-lock"}},
 	"hosting": {"server-reference": {"hosting"}},
 	"teach-a-class": {

@@ -15,6 +15,7 @@ import (
 	"net/url"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"lockstep/server/remote"
@@ -31,6 +32,15 @@ type Laptop struct {
 	mu      sync.Mutex
 	ticket  string
 	expires time.Time // zero once the ticket is used
+
+	Files atomic.Pointer[FileStatus] // replaced after every save
+}
+
+// FileStatus lists the mistakes in the instructor's own files. It names paths on this computer,
+// so only the instructor may see it.
+type FileStatus struct {
+	Problems []string // "PATH:LINE: text"
+	Stale    bool     // an earlier version of the files is being served
 }
 
 // New returns a laptop whose tickets are exchanged for key.

@@ -12,7 +12,7 @@ import (
 
 // Build is one version of the site, produced by loading its files once.
 type Build struct {
-	Version  string // embedded in every page, which reloads when it differs
+	Version  string // embedded in every page, which reloads when it differs; if empty, the status is not served
 	Pages    http.Handler
 	Library  *scenario.Library
 	Problems []string
@@ -30,7 +30,8 @@ type status struct {
 
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	build := h.Load()
-	if r.URL.Path != "/watch" || r.Method != http.MethodGet {
+	wantsStatus := r.URL.Path == "/watch" && r.Method == http.MethodGet
+	if !wantsStatus || build.Version == "" {
 		build.Pages.ServeHTTP(w, r)
 		return
 	}
