@@ -1,6 +1,7 @@
 package motion
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -98,7 +99,9 @@ func (f *Frame) tie(c *trace.ClientState, j int) {
 	}
 	class := ""
 	serves := n.Role != trace.RoleReplica && !truth.Replaced(f.st, n)
-	if serves && c.Belief == nil && (!f.quorum || f.stepper != nil || f.untouched(c) || shop.In(f.st)) {
+	untangled := !f.quorum || f.stepper != nil || f.untouched(c) || shop.In(f.st)
+	alone := f.quorum && !f.crowded() && c == f.loneClient()
+	if serves && (alone || c.Belief == nil && untangled) {
 		class = "wire"
 	}
 	holds := truth.Holds(f.st, c, j) && n.Role != trace.RoleReplica
@@ -122,6 +125,24 @@ func (f *Frame) tie(c *trace.ClientState, j int) {
 // wires are drawn, because all of them would be a tangle.
 func (f *Frame) untouched(c *trace.ClientState) bool {
 	return c == &f.st.Clients[0] && c.Attempt <= 1 && c.OKs == 0 && c.Count == nil
+}
+
+// loneClient returns the only client at work, or nil if there are several. If there is none, it
+// returns the last one that has finished, so that its wires do not vanish with its result.
+func (f *Frame) loneClient() *trace.ClientState {
+	var working, finished *trace.ClientState
+	for i := range f.st.Clients {
+		switch c := &f.st.Clients[i]; {
+		case c.Phase == "":
+		case c.Phase == trace.PhaseDone, c.Phase == trace.PhaseGaveUp:
+			finished = c
+		case working != nil:
+			return nil
+		default:
+			working = c
+		}
+	}
+	return cmp.Or(working, finished)
 }
 
 // rivalry returns how far a client's ties step back for another client's messages, from 0 to 1.
