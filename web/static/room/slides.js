@@ -3,6 +3,7 @@
 import { all, find, setText } from "../../lib/dom.js";
 import { stateOf } from "../../lib/figure.js";
 import { button, part, role, show, stage } from "./dom.js";
+import { controlLineBreaks } from "./line-breaks.js";
 import { currentSlide, isChosen, slides } from "./outline.js";
 import { inRoomTopic, onScene } from "./scene.js";
 import { onChange, state } from "./state.js";
@@ -54,6 +55,7 @@ function draw() {
   setText(part("joined"), String(state.room.here ?? "–"));
   setText(part("heading"), heading);
   setText(part("scene-heading"), heading);
+  controlLineBreaks();
   part("heading")?.classList.toggle("unneeded", Boolean(covered) || kind === "title");
   if (kind === "title" && !covered) show(part("join"), false); // that slide has the code already
   if (name && slides.every(({ dataset }) => dataset.name) && !state.exploring) show(button("wander"), false);
