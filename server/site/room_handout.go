@@ -7,6 +7,7 @@ import (
 	"lockstep/internal/faultanswer"
 	"lockstep/internal/picture/timechart"
 	"lockstep/server/lesson"
+	"lockstep/server/room"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
@@ -67,4 +68,22 @@ func printStory(s *lesson.Scene, events []*trace.Event, say phrase.Catalog) temp
 		return ""
 	}
 	return template.HTML(story.Picture(width, height, draw.Options{Lang: s.Lang, ID: s.ID + "-story"}).SVG())
+}
+
+// printAnswer returns a poll's correct options with their reasons. text chooses the language.
+func printAnswer(q *room.Question, text func(room.Text) template.HTML) (answer template.HTML) {
+	for i, option := range q.Options {
+		correct := i == q.Right
+		if len(q.Parts) > 0 {
+			correct = q.Right&(1<<i) != 0
+		}
+		if !correct {
+			continue
+		}
+		answer += "<div><b>" + text(option) + "</b></div>"
+		if i < len(q.Feedback) {
+			answer += "<div>" + text(q.Feedback[i]) + "</div>"
+		}
+	}
+	return answer + text(q.Explanation)
 }

@@ -88,6 +88,7 @@ func pollRow(lang string, l *lesson.Lesson, q *room.Question) roomSlide {
 		row.Body += "<li>" + text(option) + "</li>"
 	}
 	row.Title, row.Body = stripTags(string(row.Lead)), "<ol>"+row.Body+"</ol>"
+	row.Answer = printAnswer(q, text)
 	return row
 }
 

@@ -23,6 +23,7 @@ type roomSlide struct {
 
 	Mark    string         // tells it from a slide that has its Key after an edit; see markOf
 	Printed *printedFigure // only on the owner's pages
+	Answer  template.HTML  // a poll's, for the handout
 
 	Shown       bool // it is on screen as the page loads
 	Optional    bool // a demo that starts unticked

@@ -14,19 +14,28 @@ import (
 	"lockstep/web/phrase"
 )
 
+// printedPages returns the length of the page's PDF for each size of paper.
+func (b *tab) printedPages() map[string]int {
+	counts := make(map[string]int)
+	for paper, size := range map[string][2]float64{"A4": {8.27, 11.69}, "Letter": {8.5, 11}} {
+		var pdf page.PrintToPDFResult
+		b.do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) (err error) {
+			pdf, err = cdp.Call(ctx, target, page.PrintToPDF, page.PrintToPDFParams{PaperWidth: size[0], PaperHeight: size[1]})
+			return err
+		}))
+		counts[paper] = len(regexp.MustCompile(`/Type /Page\b`).FindAll(pdf.Data, -1))
+	}
+	return counts
+}
+
 func TestCheatSheetPrintsOnOnePage(t *testing.T) {
 	t.Parallel()
 	f, b := serve(t), blankTab(t, phone)
 	for _, lang := range phrase.Languages {
 		b.navigate(f.address + lang + "/cheat-sheet")
 		b.checkWidth(phone)
-		for paper, size := range map[string][2]float64{"A4": {8.27, 11.69}, "Letter": {8.5, 11}} {
-			var pdf page.PrintToPDFResult
-			b.do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) (err error) {
-				pdf, err = cdp.Call(ctx, target, page.PrintToPDF, page.PrintToPDFParams{PaperWidth: size[0], PaperHeight: size[1]})
-				return err
-			}))
-			if n := len(regexp.MustCompile(`/Type /Page\b`).FindAll(pdf.Data, -1)); n != 1 {
+		for paper, n := range b.printedPages() {
+			if n != 1 {
 				t.Errorf("%s on %s: %d pages", lang, paper, n)
 			}
 		}
