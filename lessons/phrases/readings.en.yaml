@@ -63,6 +63,7 @@ livepage.loaded: "{nodes} loaded the key from disk."
 livepage.lost-release: "{who} was refused, because {with}’s release never reached {nodes}. {with}’s key stays there until it expires."
 
 # Why a demo cannot go on.
+livepage.step.refused: "The client did not get the lock. Repair the servers and retry, or start again."
 livepage.step.impasse: "Repair the servers, or start again."
 livepage.impasse: "The demo cannot go on."
 livepage.impasse.transient: "The demo is delayed."

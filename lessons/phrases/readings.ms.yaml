@@ -63,6 +63,7 @@ livepage.loaded: "{nodes} memuatkan key daripada cakera."
 livepage.lost-release: "{who} ditolak kerana perintah {with} untuk melepaskan kunci tidak sampai ke {nodes}. Key {with} kekal di situ sehingga luput."
 
 # Why a demo cannot go on.
+livepage.step.refused: "Klien tidak memperoleh kunci. Baiki pelayan dan cuba lagi, atau mula semula."
 livepage.step.impasse: "Baiki pelayan, atau mula semula."
 livepage.impasse: "Demo tidak dapat diteruskan."
 livepage.impasse.transient: "Demo tertangguh."

@@ -63,6 +63,7 @@ livepage.loaded: "{nodes} 从磁盘加载了键。"
 livepage.lost-release: "{who} 被拒绝，因为 {with} 的解锁操作没有到达 {nodes}。{with} 的键会一直保留到过期。"
 
 # Why a demo cannot go on.
+livepage.step.refused: "客户端没有获取到锁。请修复服务器后重试，或重新开始。"
 livepage.step.impasse: "请修复服务器，或重新开始。"
 livepage.impasse: "演示无法继续。"
 livepage.impasse.transient: "演示暂时受阻。"

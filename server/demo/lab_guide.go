@@ -111,7 +111,7 @@ func (l *Lab) next() labStep {
 	s := l.situation()
 	for _, c := range l.clients {
 		if id := c.id(); !s.can(verbAcquire, id) && !s.works(id) && !s.paused(id) {
-			return labStep{name: "busy"}
+			return labStep{name: livepage.StepBusy}
 		}
 	}
 	return l.check(l.guide(s), s)

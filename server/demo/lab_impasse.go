@@ -66,7 +66,7 @@ func (p *progress) add(e *trace.Event) {
 }
 
 // check replaces a step that cannot be performed, or that waits in vain, with an impasse. A step
-// that has just failed gets one too, but can be tried again.
+// that has just failed gets one too. It can be tried again, but the clicker does not repeat it.
 func (l *Lab) check(step labStep, s situation) labStep {
 	possible := s.can(step.verb, step.target)
 	waits := step.ready != nil && !step.ready()
@@ -89,8 +89,17 @@ func (l *Lab) check(step labStep, s situation) labStep {
 			}
 			step.impasse = impasse(reason, "who", step.target, "node", string(e.Node), "reply", reply).impasse
 		}
+		if !s.refusalExpired() {
+			step.name = livepage.StepRefused
+		}
 	}
 	return step
+}
+
+// refusalExpired reports whether the last attempt on the lock met only keys that have since expired.
+func (s situation) refusalExpired() bool {
+	metKey := s.progress.refusal != nil && s.progress.refusal.Reply == "(nil)"
+	return metKey && s.expired && !s.persistent
 }
 
 // outOfReach says why the lab cannot act on a server, or else returns the step.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/observation"
+	"lockstep/server/internal/livepage"
 	"lockstep/server/internal/livepage/redislog"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
@@ -122,6 +123,9 @@ func TestMinReplicasRefusesTheLockOnlyAfterItsLag(t *testing.T) {
 				x.awaitInfo("n1", "min_slaves_good_slaves:0")
 			}
 			x.wantFinish(want)
+			if step, _ := x.lab.suggest(); (step == livepage.StepRefused) != (lag == "1") {
+				t.Errorf("the demo ends at the step %q", step)
+			}
 		})
 	}
 }

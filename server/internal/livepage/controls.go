@@ -38,9 +38,11 @@ type machine struct {
 
 // guide says what to do next.
 type guide struct {
+	Step    string
 	Text    string
 	Example string // a shell command
 	Next    button
+	Retry   button // unlike Next, not for the clicker
 	Again   button
 }
 
@@ -49,13 +51,16 @@ func (r *roomSession) guide(say phrase.Catalog, s *trace.State, owner bool) guid
 		return r.sandboxGuide(say, s, owner)
 	}
 	step, next := r.source().Next()
-	g := guide{Text: say.Say("livepage.step." + step)}
+	g := guide{Step: step, Text: say.Say("livepage.step." + step)}
 	if next != nil {
 		label := say.Say("livepage.do." + next.Verb)
 		if next.Target != "" {
 			label = next.Target + ": " + label
 		}
 		g.Next = command{Control: next}.button(label)
+	}
+	if step == StepRefused {
+		g.Next, g.Retry = button{}, g.Next
 	}
 	return g
 }

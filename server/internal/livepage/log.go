@@ -33,11 +33,17 @@ func (f *Feed) Entries(position, n int) []redislog.Entry {
 type logLine struct {
 	redislog.Entry
 	Class, Reply string
+	Rank         redislog.Rank
 }
 
 func logLines(say phrase.Catalog, f *Feed, s *trace.State) (lines []logLine) {
-	for _, entry := range f.Entries(s.Seq, panelEntries) {
-		line := logLine{Entry: entry, Reply: entry.ReplyText(say)}
+	entries := f.Entries(s.Seq, panelEntries)
+	for n, entry := range entries {
+		line := logLine{Entry: entry, Reply: entry.ReplyText(say), Rank: entry.Rank()}
+		retries := func(later redislog.Entry) bool { return later.From == entry.From && later.Purpose == trace.ToAcquire }
+		if line.Rank == redislog.Deciding && slices.ContainsFunc(entries[n+1:], retries) {
+			line.Rank = redislog.Minor
+		}
 		if i := slices.IndexFunc(s.Clients, func(c trace.ClientState) bool { return string(c.ID) == entry.From }); i >= 0 {
 			line.Class = draw.Identify(i, entry.From).Class
 		}

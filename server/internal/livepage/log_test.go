@@ -2,6 +2,7 @@ package livepage
 
 import (
 	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -60,5 +61,23 @@ func TestOnlyThePresenterStartsAgain(t *testing.T) {
 	p.expect(http.StatusOK, p.token, "POST command", body)
 	if p.playhead.Load().feed == source.Feed || p.viewerFrame().Mode != modeLive {
 		t.Error("the room does not show the new demo")
+	}
+}
+
+func TestLogRanksTheDecidingLines(t *testing.T) {
+	p, source := newTestPage(t, "http://room.test"), realSource(Failover)
+	attempt := func(client, reply string) redislog.Entry {
+		return redislog.Entry{From: client, Purpose: trace.ToAcquire, Servers: []string{"n1"}, Replies: []redislog.Reply{{Server: "n1", Text: reply}}}
+	}
+	for _, entry := range []redislog.Entry{
+		attempt("A", "OK"), {Kind: redislog.Process}, {Kind: redislog.Sentinel}, {Kind: redislog.Reading, Words: []string{"GET"}},
+		attempt("B", "(nil)"), attempt("B", "(nil)"),
+	} {
+		source.Feed.Note(entry)
+	}
+	p.use(source)
+	ranks := regexp.MustCompile(`grant|deciding|minor`).FindAllString(p.viewerFrame().Parts["log"], -1)
+	if got, want := strings.Join(ranks, " "), "grant deciding minor deciding minor deciding"; got != want {
+		t.Errorf("the ranks are %q, want %q", got, want)
 	}
 }

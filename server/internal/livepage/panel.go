@@ -76,6 +76,11 @@ func (r *roomSession) panel(at *playhead, v *view, lang string, owner bool) *pan
 		g.Again = again.button(say)
 	}
 	p.render("guide", g)
+	if atStep := mode == modeLive && g.Step != StepBusy; owner && atStep { // otherwise the last notes stay
+		n := r.source().notes(say, g.Step)
+		p.render("notes", n)
+		p.render("remedy", n)
+	}
 	if mode == modeLive && !at.feed.Real {
 		p.render("machines", r.machines(say, v.state, owner))
 	}

@@ -58,6 +58,12 @@ type Source struct {
 	Impasse    func() *Impasse // why the script cannot go on, or nil
 }
 
+// The steps that the page treats differently.
+const (
+	StepBusy    = "busy"    // a client is between two steps
+	StepRefused = "refused" // the demo has ended, and the step's control only repeats a failed attempt
+)
+
 // Impasse is a state from which a demo's script cannot go on. Its text is the phrase
 // livepage.impasse.REASON, which may have a headline of its own.
 type Impasse struct {

@@ -1,5 +1,5 @@
 // The controls of a live room: a sandbox, a demo or a live session. The WebAssembly viewer
-// draws the picture and the events; this module draws the panel and the timeline.
+// draws the picture and the events; this module draws the panel and the playback bar.
 import { find, setText } from "../../lib/dom.js";
 import { onEvent } from "../../lib/events.js";
 import { hasState, stateOf, watchState } from "../../lib/figure.js";
@@ -39,9 +39,9 @@ const shown = new Map();
  * @param {string} name @param {string} html
  */
 function setPart(name, html) {
-  if (shown.get(name) === html) return;
-  shown.set(name, html);
   const part = element(name);
+  if (!part || shown.get(name) === html) return; // a projector has no notes
+  shown.set(name, html);
   const focused = part.contains(document.activeElement) && document.activeElement?.id;
   part.innerHTML = html;
   if (!focused) return;
@@ -90,7 +90,7 @@ function drawPanel({ parts: { conclusion: latest, ...parts }, taps: commands = {
 let wanted;
 let dragging = false;
 
-/** The step from which the room began to look back. Next is live again there, even if the timeline has grown since. */
+/** The step from which the room began to look back. Next is live again there, even if events have been added since. */
 let leftLiveAt = Infinity;
 
 /**

@@ -47,6 +47,7 @@ import "./prompter.js";
 import "./handout.js";
 import "./keys.js";
 import "./awake.js";
+import "./pointer.js";
 import "./live.js";
 
 changed();

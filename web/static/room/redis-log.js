@@ -5,8 +5,8 @@ import { stateOf, watchState } from "../../lib/figure.js";
 import { stage } from "./dom.js";
 
 const maxEntries = 8;
-// A minor entry makes room as if it were older by this many entries.
-const minorAge = 12;
+/** @type {Record<string, number>} An entry of each rank makes room as if it were newer by this many entries. */
+const rankBonus = { minor: -12, deciding: 6 };
 const log = find("#live-log");
 
 /**
@@ -17,7 +17,7 @@ const log = find("#live-log");
 function byDispensability(entries) {
   const grants = entries.filter((entry) => entry.dataset.rank === "grant").slice(-2);
   /** @param {HTMLElement} entry */
-  const recency = (entry) => entries.indexOf(entry) - (entry.dataset.rank === "minor" ? minorAge : 0);
+  const recency = (entry) => entries.indexOf(entry) + (rankBonus[entry.dataset.rank ?? ""] ?? 0);
   const others = entries.filter((entry) => !grants.includes(entry)).sort((a, b) => recency(a) - recency(b));
   return [...others, ...grants];
 }

@@ -39,13 +39,14 @@ type Entry struct {
 	Replies  []Reply
 }
 
-// Rank says how long a full log keeps an entry on display.
+// Rank says how long a full log keeps an entry on display, and how large it is on a projector.
 type Rank string
 
 // The ranks of entries that are not ordinary.
 const (
-	Grant Rank = "grant" // a command that acquired the lock
-	Minor Rank = "minor" // a release, or a step on the way to a promotion
+	Grant    Rank = "grant"    // a command that acquired the lock
+	Deciding Rank = "deciding" // any other attempt, a signal, or a reading of the key
+	Minor    Rank = "minor"    // a release, or a step on the way to a promotion
 )
 
 // Rank returns the entry's rank, or "".
@@ -60,6 +61,8 @@ func (e Entry) Rank() Rank {
 	switch {
 	case e.Purpose == trace.ToAcquire && 2*granted > len(e.Servers):
 		return Grant
+	case e.Purpose == trace.ToAcquire, e.Kind == Process, e.Kind == Reading && begins("GET"):
+		return Deciding
 	case e.Purpose == trace.ToRelease, e.Kind == Sentinel && !begins("+switch-master"), e.Kind == Reading && begins("INFO"):
 		return Minor
 	}
