@@ -11,6 +11,7 @@
  *   "lockstep-answered": void,
  *   "lockstep-go-to": {at: number, prediction: string},
  *   "lockstep-move": HTMLElement | SVGElement,
+ *   "lockstep-side": number,
  *   "lockstep-search": {run: Promise<string | undefined>},
  *   "picture-input": {command: "tap" | "thing", thing: string},
  *   "lockstep-close": string | undefined,
@@ -20,6 +21,7 @@
  * "kept" follows a write of progress, and "leaving" the viewer's last write of the address.
  * A figure gets "answered" and "go-to" for its predictions. The stage gets "move", which a room
  * cancels to make it a vote, "search", whose run the editor replaces, and a live demo's "picture-input".
+ * A clicker sends it "side", 1 or -1, to step across the edge of its strip.
  * A challenge's frame gets "close", with the id of the next challenge. The editor fills in the
  * payload of "code". "ask" bubbles from the Ask panel.
  */

@@ -73,6 +73,7 @@ interface ScriptState {
   keyboard?: ""; // the last input was a key
   settling?: ""; // a challenge's phase has just changed
   hasStrips?: "";
+  nextSide?: string; // the caption of the side of the strip's edge that a clicker shows next
   sheet?: "before" | "moved" | "picked"; // the strips show another run than the attempt
   blame?: string; // the line and time of the command that failed a check
   exploreFaults?: string;

@@ -117,8 +117,8 @@ export const hasMissed = (poll, index) => missesIn(poll.question).includes(optio
 export const ranking = (poll) => rank(poll, optionsOf(poll), missesIn(poll.question));
 
 /**
- * Calls a listener when the stage shows another run, phase or moment.
+ * Calls a listener when the stage shows another run, phase, moment or side of an edge.
  * @param {() => void} listener
  */
 export const onStageChange = (listener) =>
-  watchState(stage, ["shown", "phase", "failed"], listener);
+  watchState(stage, ["shown", "phase", "failed", "nextSide"], listener);

@@ -1,4 +1,5 @@
 // Next and Previous. press.js decides what they do, and this module runs its commands.
+import { emit } from "../../lib/events.js";
 import { sendCommand } from "../../lib/figure.js";
 import { play } from "./ballot-presenter.js";
 import { inDemo, isDemoStarting, markTried, openShop, shownDemo, startOfferedDemo, stopDemo } from "./demo.js";
@@ -40,6 +41,7 @@ function execute(command) {
   if ("tell" in command) return sendCommand(stage, command.tell);
   if ("goTo" in command) return goTo(steps()[command.goTo], command.animate);
   if ("play" in command) return play(command.play);
+  if ("side" in command) return emit(stage, "lockstep-side", command.side);
   if ("demo" in command) return runDemo(command);
   if ("live" in command) return operateLive(command.live);
   if ("lesson" in command) return moveTo({ lesson: command.lesson });

@@ -69,6 +69,10 @@ export interface Stage {
   /** A shop that stands in for a demo names the lesson to return to. */
   shop?: { returnTo?: string };
   rounds?: { challenge: string; phase: string; tapped: boolean; cards: Move[] };
+  /** The caption of the side of a strip's edge that is still to be shown. */
+  nextSide?: string;
+  /** The strip's handle has left the played run. */
+  dragged?: boolean;
   live?: Live;
 }
 
@@ -105,6 +109,7 @@ export type Command =
   | { tell: import("../../lib/figure-types.js").Command }
   | { goTo: number; animate: boolean }
   | { play: string }
+  | { side: 1 | -1 }
   | { demo: "start" | "skip" | "shop"; step: number }
   | { demo: "stop" }
   | { live: "next" | "skip" | "back" | "forward" | "return" }

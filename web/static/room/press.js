@@ -80,6 +80,7 @@ function forward(talk) {
   if (stage.shop) return says("room.next.play", { tell: "play" });
   if (!here) return stage.ended ? says("room.resume", { leave: "run" }) : nextBeat;
   if (here.kind === "free") return stage.ended ? leave(talk) : nextBeat;
+  if (here.kind === "result" && stage.nextSide) return { label: { text: stage.nextSide }, commands: [{ side: 1 }] };
   if (stage.rounds) return here.kind === "choice" ? nextInChoice(talk, here, stage.rounds) : leave(talk);
   if (!exact && stage.whatIf) return stage.ended || stage.lastBeat ? says("room.resume", { do: "resume" }) : nextBeat;
   return exact && stage.playing && !here.run ? says("room.next.skip", { goTo: index, animate: false }) : leave(talk);
@@ -282,6 +283,7 @@ function back(talk) {
   if (stage.shop?.returnTo) return [{ lesson: stage.shop.returnTo }];
   if ((!here || here.kind === "free" || (!exact && stage.whatIf)) && !stage.atStart) return [{ tell: "back" }];
   if (!here) return [{ leave: "run" }];
+  if (here.kind === "result" && stage.dragged) return [{ side: -1 }];
   if (!exact) return stage.variant ? [{ do: "resume" }] : [{ goTo: index, animate: false }];
   const to = steps.slice(0, index).findLastIndex((s) => isIncluded(talk, s) && !s.poll && s.kind !== "demo");
   return to < 0 ? [] : [{ goTo: to, animate: false }];

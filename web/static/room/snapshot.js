@@ -53,7 +53,7 @@ function describeRoom(list) {
 
 /** @returns {Stage} */
 function describeStage() {
-  const { mode, lastBeat, shown, captionStep = 0, challenge = "", phase = "", moves, live } = stateOf(stage);
+  const { mode, lastBeat, shown, captionStep = 0, challenge = "", phase = "", moves, live, nextSide, sheet } = stateOf(stage);
   const scrubber = /** @type {HTMLInputElement | null} */ (find("[data-part=scrubber]"));
   return {
     ready: Boolean(live) || showsText() || viewerReady(),
@@ -68,6 +68,8 @@ function describeStage() {
     captionStep: Number(captionStep),
     shop: inShop() ? { returnTo: shopReturn() } : undefined,
     rounds: inRounds() ? { challenge, phase, tapped: moves !== "0", cards: cardsOnStage() } : undefined,
+    nextSide,
+    dragged: sheet === "moved",
     live: live ? liveState() : undefined,
   };
 }

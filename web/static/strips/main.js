@@ -1,196 +1,17 @@
 // Lets the reader drag a challenge's fault, on the stage and in the cells of the ending's table. The
 // server draws every position (server/internal/course/strips), so a drag only swaps pictures.
 import { changesChart } from "../../lib/cards.js";
-import { all, create } from "../../lib/dom.js";
+import { all } from "../../lib/dom.js";
 import { onEvent } from "../../lib/events.js";
 import { setFlag, stateOf, watchState } from "../../lib/figure.js";
-
-/**
- * See strips.Frames.
- * @typedef {object} Frames
- * @property {string} label
- * @property {number} initial
- * @property {string} [fails]
- * @property {{x: number, said: string, caption: string, svg: string}[]} positions
- */
-
-/** How long a failed request is not repeated, in milliseconds. */
-const retryDelay = 10_000;
-/** @type {Map<string, Promise<string>>} */
-const replies = new Map();
-
-/**
- * Fetches a reply once. The result is empty if that fails.
- * @param {string} url
- */
-const load = (url) => {
-  const reply = replies.get(url) ?? fetch(url)
-    .then((response) => response.ok ? response.text() : Promise.reject(new Error(response.statusText)))
-    .catch(() => {
-      setTimeout(() => replies.delete(url), retryDelay);
-      return "";
-    });
-  replies.set(url, reply);
-  return reply;
-};
+import { isPresented, mirror } from "./mirror.js";
+import { load, Sheet } from "./sheet.js";
 
 /** @param {Element} element */
 const widthInEms = (element) => element.clientWidth / parseFloat(getComputedStyle(element).fontSize);
 
 /** @param {string} address of a card's sheet */
 const startOf = (address) => address.replace(/\d+\/$/, "start/");
-
-/** A story above its strips, with a handle. */
-class Sheet {
-  root = create("div", { className: "strips" });
-  input = create("input", { type: "range", min: "0", autocomplete: "off" });
-  picture = document.createElement("div");
-  /** @type {Frames["positions"]} empty until loaded */
-  positions = [];
-  /** Says where the shown card fails, if it does. */
-  fails = "";
-  /** The address of the sheet, without its layout. */
-  address = "";
-  /** The address of the reply that is shown or awaited. */
-  url = "";
-  /** @type {number | undefined} where it opens, from 0 to 1; by default, at the challenge's own fault */
-  opensAt;
-
-  /**
-   * @param {Element} parent
-   * @param {(state: "loading" | "shown" | "moved" | "failed") => void} changed
-   */
-  constructor(parent, changed) {
-    this.changed = changed;
-    this.root.append(this.input, this.picture);
-    parent.append(this.root);
-    this.input.addEventListener("input", () => this.moveTo(this.input.valueAsNumber));
-    this.input.addEventListener("keydown", (event) => {
-      const keys = document.body.dataset.room ? /^(Arrow|Home|End)/ : /^(Arrow|Home|End|Page)/; // a clicker sends Page Down
-      if (keys.test(event.key)) event.stopPropagation(); // the player has the same keys
-    });
-    this.followPointer();
-    new ResizeObserver(() => this.show(this.address, true)).observe(this.root);
-  }
-
-  /** Names the one of strips.Layouts that suits the available space. */
-  layout() {
-    const { clientWidth: width, clientHeight: height } = this.root;
-    const projected = document.body.matches(".room-screen");
-    if (width >= 600 && height >= 420 && !projected) return "wide";
-    return height >= width * 0.92 ? "tall" : "short";
-  }
-
-  /**
-   * @param {string} address empty for no sheet
-   * @param {boolean} [keepPosition]
-   */
-  async show(address, keepPosition = false) {
-    if (address === this.address && this.root.clientWidth === 0) return;
-    const url = address && address + this.layout();
-    if (url === this.url) return;
-    if (!keepPosition) {
-      this.positions = [];
-      this.root.removeAttribute("data-moved");
-      this.changed("loading");
-    }
-    this.root.toggleAttribute("data-swapped", this.positions.length > 0);
-    this.address = address;
-    this.url = url;
-    if (!url) return;
-    const reply = await load(url);
-    if (url !== this.url) return;
-    if (!reply) {
-      this.positions = [];
-      this.changed("failed");
-      return;
-    }
-    /** @type {Frames} */
-    const frames = JSON.parse(reply);
-    const first = this.opensAt === undefined ? frames.initial : Math.round(this.opensAt * (frames.positions.length - 1));
-    const position = this.positions.length === frames.positions.length ? this.input.valueAsNumber : first;
-    this.positions = frames.positions;
-    this.fails = frames.fails ?? "";
-    this.input.max = String(frames.positions.length - 1);
-    this.input.setAttribute("aria-label", frames.label);
-    this.draw(position);
-    this.changed("shown");
-  }
-
-  /**
-   * Shows a sheet afresh, even if it is the current one.
-   * @param {string} address
-   * @param {number} [at] see opensAt
-   */
-  open(address, at) {
-    this.opensAt = at;
-    this.address = this.url = "";
-    this.show(address);
-  }
-
-  /** @param {number} position */
-  draw(position) {
-    const { svg, said } = this.positions[position];
-    this.picture.innerHTML = svg;
-    this.input.value = String(position);
-    this.input.setAttribute("aria-valuetext", said);
-  }
-
-  /** @param {number} position */
-  moveTo(position) {
-    this.root.toggleAttribute("data-moved", true);
-    this.root.toggleAttribute("data-tried", true);
-    this.draw(position);
-    this.changed("moved");
-  }
-
-  /**
-   * The whole picture is the track, and a tap on one of the handle's arrows moves it by a step.
-   * A finger may be about to scroll, so it acts only once it moves sideways or lifts.
-   */
-  followPointer() {
-    const { root } = this;
-    const slop = 4;
-    /** @type {{id: number, start: number, offset: number, xs: number[], step: number, dragging: boolean} | undefined} */
-    let drag;
-    /** @param {PointerEvent} event */
-    const follow = ({ clientX }) => {
-      if (drag?.xs.length !== this.positions.length) return;
-      const { xs, offset } = drag;
-      const distances = xs.map((x) => Math.abs(x + offset - clientX));
-      const position = distances.indexOf(Math.min(...distances));
-      if (position !== this.input.valueAsNumber) this.moveTo(position);
-    };
-    root.addEventListener("pointerdown", (event) => {
-      const svg = this.picture.querySelector("svg");
-      const toScreen = svg?.getScreenCTM();
-      const handle = svg?.querySelector(".handle")?.getBoundingClientRect();
-      if (!svg || !toScreen || !handle || !event.isPrimary || event.button !== 0 || this.positions.length === 0) return;
-      const xs = this.positions.map(({ x }) => toScreen.e + toScreen.a * svg.viewBox.baseVal.width * x / 1000);
-      const onHandle = event.clientY >= handle.top && event.clientX >= handle.left && event.clientX <= handle.right;
-      const offset = onHandle ? event.clientX - xs[this.input.valueAsNumber] : 0;
-      const third = handle.width / 3;
-      const step = onHandle ? Number(event.clientX > handle.right - third) - Number(event.clientX < handle.left + third) : 0;
-      drag = { id: event.pointerId, start: event.clientX, offset, xs, step, dragging: event.pointerType === "mouse" && !onHandle };
-      root.setPointerCapture(event.pointerId);
-      if (!document.body.matches(".room-drive, .room-screen")) this.input.focus({ preventScroll: true }); // a clicker may send arrows
-      if (drag.dragging) follow(event);
-    });
-    root.addEventListener("mousedown", (event) => event.preventDefault()); // it would take the focus from the input
-    root.addEventListener("pointermove", (event) => {
-      if (drag?.id !== event.pointerId) return;
-      drag.dragging ||= Math.abs(event.clientX - drag.start) > slop;
-      if (drag.dragging) follow(event);
-    });
-    root.addEventListener("pointerup", (event) => {
-      if (drag?.id !== event.pointerId) return;
-      const next = this.input.valueAsNumber + drag.step;
-      if (drag.dragging || drag.step === 0) follow(event);
-      else if (next in this.positions) this.moveTo(next);
-    });
-    root.addEventListener("lostpointercapture", () => { drag = undefined; });
-  }
-}
 
 /**
  * Covers a result's story with its sheet.
@@ -238,11 +59,27 @@ const attachToStage = (stage, hosts) => {
     const shown = loaded && stateOf(stage).story === "rests";
     setFlag(stage, "hasStrips", shown);
     if (before) before.hidden = !shown || current.endsWith("/start/");
+    offerSide();
+  };
+  /**
+   * A clicker goes from the played run to one side of the edge, and then to the other.
+   * @param {number} step 1 or -1
+   * @returns {number | undefined}
+   */
+  const sideAt = (step) => {
+    const stops = [undefined, ...sheet.sides];
+    return stops[stops.indexOf(sheet.moved) + step];
+  };
+  const offerSide = () => {
+    const showsBreak = isPresented && loaded && round().goal?.kind === "break";
+    const side = showsBreak ? sideAt(1) : undefined;
+    if (side === undefined) delete stateOf(stage).nextSide;
+    else stateOf(stage).nextSide = sheet.positions[side].caption;
   };
   /** The attempt's answer is about one run. For any other, the page shows the position's caption. */
   const describe = () => {
     const isBefore = sheet.address !== current;
-    if (!loaded || !(isBefore || picked || sheet.root.hasAttribute("data-moved"))) {
+    if (!loaded || !(isBefore || picked || sheet.moved !== undefined)) {
       delete stateOf(stage).sheet;
       return;
     }
@@ -251,8 +88,29 @@ const attachToStage = (stage, hosts) => {
     caption?.replaceChildren(sheet.positions[sheet.input.valueAsNumber].caption);
     fails?.replaceChildren(sheet.fails);
   };
+  /** @param {boolean} pressed */
+  const showBefore = (pressed) => {
+    before?.setAttribute("aria-pressed", String(pressed));
+    sheet.show(pressed ? startOf(current) : current, true);
+  };
+  /** Names the result on the stage, in any language. */
+  const subject = () => `${stateOf(stage).challenge} ${stateOf(stage).shown}`;
+  const otherWindow = mirror("stage", {
+    read: () => ({ of: subject(), isBefore: sheet.address !== current, moved: sheet.moved }),
+    isChanged: () => Boolean(stateOf(stage).sheet),
+    apply: ({ of, isBefore, moved }) => {
+      if (!loaded || of !== subject()) return;
+      showBefore(isBefore);
+      sheet.moveTo(moved);
+    },
+  });
+  /** @type {Sheet} */
   const sheet = new Sheet(hosts, (state) => {
-    if (state !== "moved") {
+    if (state === "moved") {
+      otherWindow.send();
+      offerSide();
+    } else {
+      if (state === "shown" && !loaded) otherWindow.ask();
       loaded = state === "shown";
       reveal();
     }
@@ -287,10 +145,10 @@ const attachToStage = (stage, hosts) => {
     describe();
   });
   before?.addEventListener("click", () => {
-    const pressed = before.getAttribute("aria-pressed") !== "true";
-    before.setAttribute("aria-pressed", String(pressed));
-    sheet.show(pressed ? startOf(current) : current, true);
+    showBefore(before.getAttribute("aria-pressed") !== "true");
+    otherWindow.send();
   });
+  onEvent(stage, "lockstep-side", (step) => sheet.moveTo(sideAt(step)));
   // Ask explains the run that was played, so the picture returns to it.
   onEvent(document, "lockstep:ask", () => {
     if (!stateOf(stage).sheet) return;
@@ -321,8 +179,38 @@ const attachToTable = (table) => {
   const story = dialog?.querySelector(".cell-story");
   if (!picture || !status || !dialog || !story) return;
   document.body.append(dialog);
+  /** The open cell, or "". */
+  let current = "";
+  /**
+   * @param {string} name
+   * @param {number} [at] see Sheet.opensAt
+   */
+  const showCell = (name, at) => {
+    const cell = picture.querySelector(`[data-cell="${name}"]`);
+    current = cell ? name : "";
+    if (!cell) {
+      dialog.close();
+      return;
+    }
+    dialog.querySelector("h2")?.replaceChildren(cell.getAttribute("data-title") ?? "");
+    if (!dialog.open) dialog.showModal();
+    sheet.open(`${table.dataset.table}${name}/`, at);
+  };
+  const otherWindow = mirror("table", {
+    read: () => ({ cell: current, at: sheet.moved === undefined ? sheet.opensAt : sheet.moved / (sheet.positions.length - 1) }),
+    isChanged: () => dialog.open,
+    apply: ({ cell, at }) => {
+      const isLoaded = cell !== "" && cell === current && sheet.positions.length > 0;
+      if (isLoaded && at !== undefined) sheet.moveTo(Math.round(at * (sheet.positions.length - 1)));
+      else if (table.clientWidth > 0) showCell(cell, at);
+    },
+  });
+  /** @type {Sheet} */
   const sheet = new Sheet(story, (state) => {
-    if (state === "moved") return;
+    if (state === "moved") {
+      otherWindow.send();
+      return;
+    }
     if (state !== "shown") sheet.picture.textContent = state === "failed" ? status.dataset.failed ?? "" : "";
     sheet.input.hidden = state !== "shown";
     if (state === "shown") sheet.input.focus({ preventScroll: true });
@@ -338,6 +226,7 @@ const attachToTable = (table) => {
     if (wanted !== url) return;
     if (svg) picture.innerHTML = svg;
     else status.textContent = status.dataset.failed ?? "";
+    otherWindow.ask();
   }).observe(table);
 
   /** @param {Event} event */
@@ -347,9 +236,8 @@ const attachToTable = (table) => {
     event.preventDefault();
     event.stopPropagation(); // the stage has the same keys
     const at = event instanceof MouseEvent ? placeIn(cell, event.clientX) : undefined;
-    dialog.querySelector("h2")?.replaceChildren(cell.dataset.title ?? "");
-    dialog.showModal();
-    sheet.open(`${table.dataset.table}${cell.dataset.cell}/`, at);
+    showCell(cell.dataset.cell ?? "", at);
+    otherWindow.send();
   };
   picture.addEventListener("click", open);
   picture.addEventListener("keydown", (event) => {
@@ -357,6 +245,17 @@ const attachToTable = (table) => {
   });
   dialog.addEventListener("click", ({ target }) => {
     if (target === dialog) dialog.close(); // the backdrop
+  });
+  dialog.addEventListener("keydown", (event) => {
+    if (!isPresented || !event.key.startsWith("Page")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    dialog.close(); // a clicker has no Escape
+  });
+  dialog.addEventListener("close", () => {
+    if (!current || dialog.open) return;
+    current = "";
+    otherWindow.send();
   });
 };
 

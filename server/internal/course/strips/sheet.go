@@ -104,6 +104,7 @@ type Frames struct {
 	Initial   int     `json:"initial"`
 	Positions []Frame `json:"positions"`
 	Fails     string  `json:"fails,omitempty"` // where a card still fails
+	Sides     []int   `json:"sides,omitempty"` // see sides
 }
 
 // A Frame is a sheet at one position.
@@ -117,8 +118,10 @@ type Frame struct {
 // Frames draws every position. o.ID must be unique on the page.
 func (s *Sheet) Frames(o draw.Options) *Frames {
 	frames, own := &Frames{Label: s.control.Label, Initial: s.control.Initial}, s.rows[s.own].strip
+	var tones []string
 	for i := range own.positions {
-		_, label := own.positions[i].describe(s.words, s.control)
+		tone, label := own.positions[i].describe(s.words, s.control)
+		tones = append(tones, tone)
 		value := seconds(s.words, own.moment(i))
 		frames.Positions = append(frames.Positions, Frame{
 			X:       int(s.xs[i] * 1000 / s.storyArea().W),
@@ -130,7 +133,30 @@ func (s *Sheet) Frames(o draw.Options) *Frames {
 	if s.cards != nil && s.own > 0 {
 		frames.Fails = own.describeFailure(s.words, own.zones(s.words, s.control))
 	}
+	frames.Sides = sides(tones, frames.Initial)
 	return frames
+}
+
+// sides returns the two positions that show where a failure begins: the good one that is nearest to
+// initial, and the first on the way back that fails as initial does. It returns nil without such an edge.
+func sides(tones []string, initial int) []int {
+	if tones[initial] == toneGood {
+		return nil
+	}
+	for distance := range tones {
+		for _, direction := range []int{-1, 1} {
+			good := initial + direction*distance
+			if good < 0 || good >= len(tones) || tones[good] != toneGood {
+				continue
+			}
+			failed := good
+			for tones[failed] != tones[initial] {
+				failed -= direction
+			}
+			return []int{good, failed}
+		}
+	}
+	return nil
 }
 
 const (

@@ -149,3 +149,22 @@ func TestACardMovesTheEdgeOnOneAxis(t *testing.T) {
 		}
 	}
 }
+
+func TestSidesOfTheNearestEdge(t *testing.T) {
+	const good, bad = toneGood, toneBad
+	for _, c := range []struct {
+		tones   []string
+		initial int
+		want    []int
+	}{
+		{[]string{good, good, bad, bad}, 3, []int{1, 2}},
+		{[]string{good, bad, bad, bad, good}, 3, []int{4, 3}},
+		{[]string{good, "warning", bad, bad}, 3, []int{0, 2}},
+		{[]string{bad, bad}, 0, nil},
+		{[]string{good, bad}, 0, nil},
+	} {
+		if got := sides(c.tones, c.initial); !slices.Equal(got, c.want) {
+			t.Errorf("sides(%v, %d) = %v, want %v", c.tones, c.initial, got, c.want)
+		}
+	}
+}
