@@ -34,7 +34,7 @@ func TestATalksRoomInvitesALateLearner(t *testing.T) {
 	if eval[bool](late.tab, invitedJS) {
 		t.Error("the invitation covers an open vote")
 	}
-	eval[bool](late.tab, `(input => (input.click(), input.form.requestSubmit(), true))(document.querySelector(".poll input"))`)
+	eval[bool](late.tab, `(document.querySelector(".poll input").click(), true)`)
 	late.wait(invitedJS)
 	late.fill(".invitation input", "Mei")
 	late.wait(`!` + invitedJS)

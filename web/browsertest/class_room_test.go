@@ -66,7 +66,7 @@ func TestExerciseInARoom(t *testing.T) {
 	_, question, _ := strings.Cut(eval[string](presenter.tab, `document.querySelector("[data-room-do=predict]").dataset.id`), "/")
 	c.presenter.clickRoomButton("predict")
 	viewer.wait(`document.querySelector(".poll input")?.checkVisibility()`)
-	eval[bool](viewer.tab, `(input => (input.click(), input.form?.requestSubmit(), true))(document.querySelector(".poll input"))`)
+	eval[bool](viewer.tab, `(document.querySelector(".poll input").click(), true)`)
 	c.presenter.waitRoomText("poll-answered", "1")
 	c.presenter.clickRoomButton("poll-close")
 	viewer.wait(saved("answer."+question) + ` !== null`)

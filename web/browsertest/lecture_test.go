@@ -68,8 +68,8 @@ func TestLectureUnderOneCode(t *testing.T) {
 		c.presenter.waitRoomText("heading", "A pause before") // Next on the title would fold Prepare
 		c.pressNextUntil(`document.body.hasAttribute("data-poll")`)
 		projector.waitRoomText("poll-join", "Join at")
-		viewer.wait(`document.querySelector(".poll-form .btn")?.checkVisibility()`)
-		eval[bool](viewer, `(document.querySelectorAll(".poll-form input")[1].click(), document.querySelector(".poll-form").requestSubmit(), true)`)
+		viewer.wait(`document.querySelector(".poll-form input:enabled")?.checkVisibility()`)
+		eval[bool](viewer, `(document.querySelectorAll(".poll-form input")[1].click(), true)`)
 		c.presenter.waitRoomText("poll-answered", "1")
 		c.presenter.clickRoomButton("start-over")
 		c.presenter.clickRoomButton("start-over-yes")

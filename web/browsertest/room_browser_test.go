@@ -121,8 +121,8 @@ func TestRoomPollSurvivesReloads(t *testing.T) {
 	chosen := `document.querySelector(".poll-form input:checked")?.value`
 	vote := func(choice int) {
 		t.Helper()
-		viewer.wait(`document.querySelector(".poll-form button")?.checkVisibility()`)
-		eval[bool](viewer.tab, fmt.Sprintf(`(document.querySelectorAll(".poll-form input")[%d].click(), document.querySelector(".poll-form").requestSubmit(), true)`, choice))
+		viewer.wait(`document.querySelector(".poll-form input:enabled")?.checkVisibility()`)
+		eval[bool](viewer.tab, fmt.Sprintf(`(document.querySelectorAll(".poll-form input")[%d].click(), true)`, choice))
 	}
 	startClock := c.presenter.playhead().Clock
 	c.presenter.clickRoomButton("predict")
@@ -139,15 +139,17 @@ func TestRoomPollSurvivesReloads(t *testing.T) {
 	if viewer.count("[data-room-part=poll-bars] li") > 0 {
 		t.Error("the viewer's page shows how others voted")
 	}
-	eval[bool](viewer.tab, `(document.querySelectorAll(".poll-form input")[0].click(), true)`)
-	viewer.waitRoomText("poll-said", "尚未发送")
-	eval[bool](viewer.tab, `(document.querySelectorAll(".poll-form input")[1].click(), true)`)
+	eval[bool](viewer.tab, `(document.querySelector(".poll-form :checked").focus(), true)`)
+	viewer.press(kb.ArrowUp)
+	viewer.wait(`document.querySelector(".recorded input")?.value === "0"`)
+	viewer.press(kb.ArrowDown)
+	viewer.wait(`document.querySelector(".recorded input")?.value === "1"`)
 	viewer.waitRoomText("poll-said", "已计入")
 	if c.presenter.count("[data-room-do=poll-reveal]:not([hidden])") > 0 || c.presenter.count(":is(.room-line, .poll) [data-room-do].btn-main:not([hidden])") != 1 {
 		t.Error("during an open round, the presenter's page offers Reveal or does not have exactly one primary button")
 	}
 	c.presenter.clickRoomButton("poll-close")
-	viewer.wait(`!document.querySelector(".poll-form button").checkVisibility()`)
+	viewer.wait(`!document.querySelector(".poll-form input:enabled")`)
 	reload()
 	viewer.wait(chosen + ` === "1"`)
 	c.presenter.clickRoomButton("poll-again")

@@ -46,21 +46,21 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	eval[bool](c.presenter.tab, `(document.querySelector(".keep").scrollIntoView(), true)`)
 	next()
 	viewer.wait(`document.querySelector(".poll-form")?.checkVisibility()`)
-	projector.wait(`document.querySelector(".poll").offsetWidth === innerWidth`)
+	projector.wait(`((picture, poll) => picture.width > innerWidth / 2 && picture.right <= poll.left + 1)(
+		...[".frame-picture", ".poll"].map((selector) => document.querySelector(selector).getBoundingClientRect()))`)
 	eval[bool](viewer.tab, `(document.querySelector(".room-stage").style.paddingTop = "900px", true)`) // like a picture that arrives late
 	for _, g := range []stage{c.presenter, viewer} {
 		g.wait(`(({ top, height }) => height > 0 && top >= 0 && top < innerHeight - 100)(document.getElementById("poll-ask").getBoundingClientRect())`)
 	}
 	eval[bool](viewer.tab, `(document.querySelector(".room-stage").style.paddingTop = "", true)`)
-	eval[bool](viewer.tab, `(document.querySelectorAll(".poll-form input")[1].click(), true)`)
-	viewer.waitRoomText("poll-said", "Not submitted yet")
-	eval[bool](viewer.tab, `(document.querySelector(".poll-form").requestSubmit(), true)`)
+	vote(c.presenter.tab, viewer.tab, 2)
+	vote(c.presenter.tab, viewer.tab, 1)
 	viewer.wait(`document.querySelector(".recorded input")?.value === "1"`)
-	eval[bool](viewer.tab, `(document.querySelectorAll(".poll-form input")[2].click(), true)`)
+	viewer.waitInViewport("[data-room-part=poll-said]")
 	c.presenter.waitRoomText("poll-answered", "1")
 	next()
 	c.presenter.wait(`document.querySelector("[data-room-do=poll-reveal]").checkVisibility()`)
-	viewer.waitRoomText("poll-said", "The round has ended. Your answer was recorded.")
+	viewer.waitRoomText("poll-said", "Voting has ended. Your answer was recorded.")
 	viewer.wait(`document.querySelector(".poll-form input:checked").value === "1"`)
 	projector.wait(`!document.querySelector(".poll").checkVisibility()`)
 	if viewer.count(".poll-explanation p") > 0 {
@@ -80,7 +80,10 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	}
 	viewer.waitRoomText("poll-explanation", "Why not option 2?")
 	projector.wait(`getComputedStyle(document.querySelectorAll(".bars .bar")[1]).backgroundColor !== "rgba(0, 0, 0, 0)"`)
-	expectStop(decided)
+	for _, g := range []stage{c.presenter, projector, viewer} { // the results take the caption's place
+		g.wait(fmt.Sprintf(`%s.textContent === %q && document.querySelector(".host > .scene-simple").checkVisibility()`, g.part("clock"), clocks[decided]))
+		g.wait(`getComputedStyle(document.querySelector(".bars .right > b"), "::before").content.includes("✓")`)
+	}
 	next()
 	expectStop(decided + 1)
 

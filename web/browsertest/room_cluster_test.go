@@ -42,8 +42,8 @@ func TestRoomsResumeAfterRedisOutage(t *testing.T) {
 	viewer := c.join(t, "en", phone)
 	vote := func(choice int) {
 		t.Helper()
-		viewer.wait(`document.querySelector(".poll-form button")?.checkVisibility()`)
-		eval[bool](viewer.tab, fmt.Sprintf(`(document.querySelectorAll(".poll-form input")[%d].click(), document.querySelector(".poll-form").requestSubmit(), true)`, choice))
+		viewer.wait(`document.querySelector(".poll-form input:enabled")?.checkVisibility()`)
+		eval[bool](viewer.tab, fmt.Sprintf(`(document.querySelectorAll(".poll-form input")[%d].click(), true)`, choice))
 	}
 	waitForCount := func(choice int) {
 		t.Helper()
@@ -61,7 +61,7 @@ func TestRoomsResumeAfterRedisOutage(t *testing.T) {
 		page.waitRoomText("standing", "Reconnecting")
 		page.wait(`document.querySelector("[data-room-part=standing]").checkVisibility()`)
 	}
-	viewer.waitRoomText("poll-said", "Not submitted")
+	viewer.waitRoomText("poll-said", "Not confirmed yet")
 	latecomer := blankTab(t, phone)
 	latecomer.allowErrors("503")
 	latecomer.navigate(c.frontend.address + "en/room/" + c.code)
@@ -71,7 +71,7 @@ func TestRoomsResumeAfterRedisOutage(t *testing.T) {
 	for _, page := range []*tab{c.presenter.tab, viewer.tab, latecomer} {
 		page.wait(`document.body?.dataset.status === "open"`)
 	}
-	waitForCount(0)
+	waitForCount(1) // the tap during the outage
 	vote(2)
 	viewer.waitRoomText("poll-said", "Answer recorded")
 	waitForCount(2)

@@ -15,10 +15,11 @@ import (
 )
 
 // vote chooses an option of the open poll, and waits until the presenter has counted it.
+// Only a multiple quiz has a button.
 func vote(presenter, viewer *tab, option int) {
 	viewer.t.Helper()
-	viewer.wait(`document.querySelector(".poll-form button")?.checkVisibility()`)
-	eval[bool](viewer, fmt.Sprintf(`(document.querySelectorAll(".poll-form input")[%d].click(), document.querySelector(".poll-form").requestSubmit(), true)`, option))
+	viewer.wait(`document.querySelector(".poll-form input:enabled")?.checkVisibility()`)
+	eval[bool](viewer, fmt.Sprintf(`(document.querySelectorAll(".poll-form input")[%d].click(), document.querySelector(".poll-form button")?.click(), true)`, option))
 	presenter.waitForText("[data-room-part=poll-answered]", "1")
 }
 

@@ -139,7 +139,7 @@ func TestRoomUpdatesPreserveFocus(t *testing.T) {
 	viewer.wait(`document.querySelectorAll(".poll-form input").length === 3`)
 	eval[bool](viewer.tab, `(document.querySelectorAll(".poll-form input")[1].focus(), true)`)
 	other.wait(`document.querySelector(".poll-form")?.checkVisibility()`)
-	eval[bool](other.tab, `(document.querySelectorAll(".poll-form input")[0].click(), document.querySelector(".poll-form").requestSubmit(), true)`)
+	eval[bool](other.tab, `(document.querySelectorAll(".poll-form input")[0].click(), true)`)
 	viewer.waitRoomText("poll-answered", "1")
 	focused(viewer, ".poll-form label:nth-child(2) input")
 	c.presenter.clickRoomButton("poll-close")

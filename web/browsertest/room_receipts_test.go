@@ -31,8 +31,8 @@ func TestRoomVotesSurviveARollback(t *testing.T) {
 	}
 	save := func() { realtest.Must(t, admin.Save(t.Context()).Err()) }
 	voteAndRollBack := func() {
-		viewer.wait(`document.querySelector(".poll-form button")?.checkVisibility()`)
-		eval[bool](viewer.tab, `(document.querySelectorAll(".poll-form input")[1].click(), document.querySelector(".poll-form").requestSubmit(), true)`)
+		viewer.wait(`document.querySelector(".poll-form input:enabled")?.checkVisibility()`)
+		eval[bool](viewer.tab, `(document.querySelectorAll(".poll-form input")[1].click(), true)`)
 		c.presenter.waitRoomText("poll-answered", "1")
 		viewer.wait(`document.querySelector("[data-room-part=votes-lost]").hidden`)
 		realtest.Must(t, stop())

@@ -118,6 +118,8 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 	// The vote on the repair shows the damage, wherever the phone has dragged the fault.
 	eval[bool](phone, `(input => (input.value = 0, input.dispatchEvent(new Event("input"))))(document.querySelector(".strips input"))`)
 	phone.wait(`document.querySelector("#stage").dataset.sheet === "moved"`)
+	h.next("Stock correct")
+	h.next("Sold twice")
 	h.next("Repair")
 	phone.waitForText(".ballot-status", "Tap a card")
 	phone.wait(`!document.querySelector("#stage").dataset.sheet && document.querySelector(".strips input").getAttribute("aria-valuetext") === "9.25 s, Sold twice"`)
@@ -207,7 +209,6 @@ func TestAPhoneVotesBeforeItsViewerHasLoaded(t *testing.T) {
 
 	phone := h.join(t, delayViewerJS)
 	phone.tapOn(`.poll-form [data-move="2 node:n2"]`)
-	phone.tapOn(".poll-form button")
 	h.presenter.waitForText(".ballot-turnout", "1 of 1")
 	if eval[bool](phone, `[...document.querySelectorAll(".still, .goal")].some((el) => getComputedStyle(el).visibility === "visible")`) {
 		t.Error("a phone without its viewer shows round 1 while the room is in round 3")

@@ -18,16 +18,13 @@ func TestRoomReloadsOnceForAnotherBuild(t *testing.T) {
 	eval[bool](presenter, `[...`+form+`.querySelectorAll("input")].slice(0, 3).every((input, i) =>
 		(input.value = "Draft " + i, input.dispatchEvent(new Event("input", {bubbles: true}))))`)
 	eval[bool](presenter, reconnectAsOld)
-	presenter.wait(reloaded)
+	presenter.waitAcrossReloads(reloaded)
 	eval[bool](presenter, `(`+form+`.requestSubmit(), true)`)
 	viewer.waitForText(".poll-form", "Draft 2")
 
-	// The reload waits for an answer that is chosen but not sent.
-	eval[bool](viewer, `(document.querySelectorAll(".poll-form input")[1].click(), true)`)
-	eval[bool](viewer, reconnectAsOld)
-	viewer.wait(isOld + ` && document.body.dataset.status === "open"`)
-	eval[bool](viewer, `(document.querySelector(".poll-form").requestSubmit(), true)`)
-	viewer.wait(reloaded)
+	// The reload does not lose a tap that is waiting for the connection.
+	eval[bool](viewer, `(`+reconnectAsOld+`, document.querySelectorAll(".poll-form input")[1].click(), true)`)
+	viewer.waitAcrossReloads(reloaded)
 	viewer.waitForText(".poll-form .recorded", "Draft 2")
 
 	// As if an old server had answered that reload.

@@ -42,7 +42,6 @@ func TestWebKitJourney(t *testing.T) {
 	eval[bool](room.presenter.tab, `([...document.querySelectorAll("[data-room-do=scene]")].find(b => b.textContent.includes("A pause before")).click(), true)`)
 	room.pressNextUntil(`document.body.hasAttribute("data-poll")`)
 	w.click(".poll-form label")
-	w.click(".poll-form .btn")
 	room.presenter.waitRoomText("poll-answered", "1")
 }
 

@@ -2,7 +2,7 @@
 import { all, create, find } from "../../lib/dom.js";
 import { missesIn, movesOnStage, currentBallot, currentChoice, optionsOf, ranking } from "./ballot-state.js";
 import { role } from "./dom.js";
-import { recordedChoice } from "./poll.js";
+import { recordedChoice } from "./vote.js";
 
 /** @type {(element: Element, name: string, value: string) => void} An empty value removes the attribute. */
 function setAttribute(element, name, value) {

@@ -7,10 +7,10 @@ import { drawMarks } from "./ballot-marks.js";
 import { currentBallot, fullName, goalOf, hasMissed, isBallot, isCard, keyOf, missesIn, onStageChange, optionsOf, ranking, showsRoomRun } from "./ballot-state.js";
 import { part, render, role, say, show, stage } from "./dom.js";
 import { setBrowsing } from "./playhead.js";
-import { recordedChoice } from "./poll.js";
 import { isTie } from "./ranking.js";
 import { hasPicture } from "./rounds-picture.js";
-import { act, changed, onChange, state } from "./state.js";
+import { changed, onChange, state } from "./state.js";
+import { castVote, pendingChoice, pendingPhrase, recordedChoice } from "./vote.js";
 
 /** @typedef {import("./frames.js").Poll} Poll */
 /** @typedef {import("./ballot-state.js").Option} Option */
@@ -46,7 +46,7 @@ function vote(move) {
   if (!poll || !option) reason = "room.ballot.not-open";
   else if (poll.phase !== "open") return; // the page already says so
   else if (hasMissed(poll, option.index)) reason = "room.ballot.missed";
-  else act({ do: "vote", poll: poll.id, round: poll.round, choice: option.index });
+  else castVote(poll, option.index);
   refused = { reason, during: situation() };
   draw();
 }
@@ -76,6 +76,8 @@ function voterStatus(poll) {
   const kind = kindOf(poll);
   const mine = option ? emphasize("room.ballot.mine", "move", { move: fullName(option) }) : [];
   if (poll.phase !== "open") return [say("room.ballot.ended"), gap, ...mine];
+  const pending = optionsOf(poll)[pendingChoice(poll) ?? -1];
+  if (pending) return [create("b", {}, fullName(pending)), " · ", say(pendingPhrase())];
   if (option) return [...mine, gap, kind === "sign" ? say("room.ballot.change.sign") : ""];
   if (poll.round > 1) return [say("room.poll.again")];
   return [missesIn(poll.question).length > 0 ? say("room.ballot.again") : "", gap, say(`room.ballot.vote.${kind}`)];

@@ -2,7 +2,8 @@
 import { all, create, find, setText } from "../../lib/dom.js";
 import { hasMissed, isBallot } from "./ballot-state.js";
 import { part, render, role, say, show, stage } from "./dom.js";
-import { act, changed, onChange, state } from "./state.js";
+import { changed, onChange, state } from "./state.js";
+import { castVote, pendingChoice, pendingPhrase, recordedChoice } from "./vote.js";
 
 /** @typedef {import("./frames.js").Poll} Poll */
 /** @typedef {import("./frames.js").Text} Text */
@@ -18,9 +19,6 @@ function localized(tag, text) {
   if (!text[lang] && text.en) element.lang = "en";
   return element;
 }
-
-/** @param {Poll} poll */
-export const recordedChoice = ({ id, round }) => (role === "view" && state.you.vote?.poll === id ? state.you.vote[round] : undefined);
 
 /**
  * Reports whether a vote, or the correct answer, includes an option.
@@ -46,19 +44,21 @@ function selectedChoice({ multiple }, form) {
  */
 const optionRow = (option, index) => create("li", {}, create("b", { textContent: String(index + 1) }), localized("span", option));
 
-/** @type {number | undefined} The recorded choice when the form was last drawn. */
+/** @type {number | undefined} The vote when the form was last drawn. */
 let drawnChoice;
-let submitting = false;
 
 /** Reports whether the viewer has chosen an answer that the room has not recorded. */
 export function hasUnsentVote() {
   const { poll } = state.room;
   const form = find(".poll-form");
   if (poll?.phase !== "open" || !(form instanceof HTMLFormElement)) return false;
-  return submitting || selectedChoice(poll, form) !== (recordedChoice(poll) ?? -1);
+  return pendingChoice(poll) !== undefined || selectedChoice(poll, form) !== (recordedChoice(poll) ?? -1);
 }
 
-/** @param {Poll} poll */
+/**
+ * Choosing a single option is the vote. Several options need a button, which says that the answer is complete.
+ * @param {Poll} poll
+ */
 function createForm(poll) {
   drawnChoice = undefined;
   const type = poll.multiple ? "checkbox" : "radio";
@@ -67,31 +67,29 @@ function createForm(poll) {
   const group = create("div", { className: "options" }, ...options);
   group.setAttribute("role", poll.multiple ? "group" : "radiogroup");
   group.setAttribute("aria-labelledby", "poll-ask");
-  const form = create("form", { className: "poll-form" }, group, create("button", { className: "btn btn-main", type: "submit" }));
-  form.addEventListener("change", changed);
-  form.addEventListener("submit", async (event) => {
+  const form = create("form", { className: "poll-form" }, group);
+  if (poll.multiple) form.append(create("button", { className: "btn btn-main", type: "submit" }));
+  const vote = () => castVote(poll, selectedChoice(poll, form));
+  form.addEventListener("change", poll.multiple ? changed : vote);
+  form.addEventListener("submit", (event) => {
     event.preventDefault();
-    const choice = selectedChoice(poll, form);
-    submitting = true;
-    changed();
-    await act({ do: "vote", poll: poll.id, round: poll.round, choice });
-    submitting = false;
-    changed();
+    vote();
   });
   return form;
 }
 
 /** @param {Poll} poll */
 function drawForm(poll) {
-  render(part("poll-form"), [poll.id, poll.round], () => [createForm(poll)]);
+  render(part("poll-form"), [poll.id, poll.round, poll.question, poll.ask], () => [createForm(poll)]);
   const form = /** @type {HTMLFormElement} */ (find(".poll-form"));
   const inputs = [...form.querySelectorAll("input")];
-  const submit = /** @type {HTMLButtonElement} */ (form.querySelector("button"));
+  const submit = form.querySelector("button");
   const recorded = recordedChoice(poll);
   const open = poll.phase === "open";
-  // Another tab may have voted. Once the round ends, only a recorded answer stays selected.
-  if (!open || (recorded !== undefined && recorded !== drawnChoice)) inputs.forEach((input, i) => { input.checked = includes(poll, recorded, i); });
-  drawnChoice = recorded;
+  const choice = open ? pendingChoice(poll) ?? recorded : recorded;
+  const keepsDraft = open && poll.multiple && (choice === undefined || choice === drawnChoice); // another tab may have voted
+  if (!keepsDraft) inputs.forEach((input, i) => { input.checked = includes(poll, choice, i); });
+  drawnChoice = choice;
   inputs.forEach((input, i) => {
     input.disabled = !open || hasMissed(poll, i);
     input.parentElement?.classList.toggle("missed", hasMissed(poll, i));
@@ -101,8 +99,7 @@ function drawForm(poll) {
   const first = inputs.find((input) => !input.disabled);
   for (const input of inputs) input.required = input === first && selected < 0;
   show(submit, open);
-  submit.disabled = submitting || state.status !== "open";
-  setText(submit, say(submitting ? "room.poll.sending" : recorded === undefined ? "room.poll.send" : "room.poll.change"));
+  setText(submit, say(recorded === undefined ? "room.poll.send" : "room.poll.change"));
   const hint = formHint(poll, recorded, selected);
   setText(part("poll-said"), hint && say(hint));
 }
@@ -115,7 +112,9 @@ function drawForm(poll) {
  */
 function formHint(poll, recorded, selected) {
   if (poll.phase !== "open") return recorded === undefined ? "room.poll.ended.missed" : "room.poll.ended.counted";
-  if (selected < 0) return poll.round > 1 ? "room.poll.again" : "";
+  if (selected === pendingChoice(poll)) return pendingPhrase();
+  if (selected < 0 && poll.round > 1) return "room.poll.again";
+  if (selected < 0) return poll.multiple ? "" : "room.poll.tap";
   if (recorded === undefined) return "room.poll.unsent.first";
   return selected === recorded ? "room.poll.counted" : "room.poll.unsent";
 }
@@ -189,7 +188,9 @@ let keepInView = false;
 const isBesideStage = () => (find(".room-side")?.offsetLeft ?? 0) > 0;
 
 function revealPoll() {
-  if (keepInView && state.room.poll?.phase === "open" && !state.exploring) part("poll")?.scrollIntoView({ block: role === "drive" && isBesideStage() ? "start" : "nearest" });
+  if (!keepInView || state.room.poll?.phase !== "open" || state.exploring) return;
+  const sharesScreen = role === "view" && standsBesidePicture(state.room.poll) && !isBesideStage();
+  part(sharesScreen ? "poll-said" : "poll")?.scrollIntoView({ block: role === "drive" && isBesideStage() ? "start" : "nearest" });
 }
 
 new ResizeObserver(revealPoll).observe(find(".room-stage") ?? stage, { box: "border-box" });
@@ -212,6 +213,15 @@ function announce(poll) {
 /** @param {Poll} poll */
 const playsOutcome = (poll) => poll.predict && poll.phase !== "open" && !poll.shown && poll.right === undefined;
 
+/**
+ * A prediction is about the picture, and the presenter's own question may be. A quiz is not.
+ * @param {Poll} poll
+ */
+function standsBesidePicture(poll) {
+  const isAboutPicture = poll.predict || !poll.question;
+  return isAboutPicture && !playsOutcome(poll) && !state.exploring;
+}
+
 let waitedForOutcome = false;
 
 /**
@@ -232,13 +242,14 @@ onChange(() => {
   show(part("poll"), poll && !(role === "screen" && (playsOutcome(poll) || isBallot(poll))));
   const justClosed = !poll && document.body.hasAttribute("data-poll");
   if (justClosed && role === "view" && !state.exploring) scrollTo(0, 0); // back to the caption
-  document.body.toggleAttribute("data-poll", Boolean(poll));
   if (!poll) {
+    delete document.body.dataset.poll;
     setText(part("asked"), "");
     return;
   }
+  document.body.dataset.poll = standsBesidePicture(poll) ? "beside" : "";
   const kind = say(poll.predict ? "room.poll.predict" : poll.multiple ? "room.poll.multiple" : "room.poll.question");
-  setText(part("poll-kind"), poll.round > 1 ? say("room.poll.round", { kind, n: poll.round }) : kind);
+  setText(part("poll-kind"), poll.round > 1 ? say("room.poll.round", { kind }) : kind);
   setText(part("poll-answered"), say("room.poll.answered", { n: poll.answered }));
   for (const premise of all(".poll-premise")) show(premise, premise.dataset.id === poll.question);
   render(part("poll-ask"), poll.ask, () => [localized("span", poll.ask)]);
