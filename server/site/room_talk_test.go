@@ -4,6 +4,7 @@ package site
 
 import (
 	"fmt"
+	"net/http"
 	"net/http/httptest"
 	"net/url"
 	"os"
@@ -14,6 +15,7 @@ import (
 
 	"lockstep/lessons"
 	"lockstep/server/internal/course/deck"
+	"lockstep/server/internal/course/rounds"
 	"lockstep/server/internal/course/talks"
 	"lockstep/server/internal/livepage"
 	"lockstep/server/room"
@@ -71,7 +73,6 @@ func playTalk(t *testing.T, s roomSite, lang, id string) (visited []string, line
 	return visited, lines
 }
 
-// Most slides are named by their position, so an edit of a lesson can put another slide into a talk.
 func TestBuiltInTalks(t *testing.T) {
 	c := newCourseRooms(t).site.config
 	c.Demos = livepage.NewHost(c.Rooms.(*rooms.Rooms), new(countingLauncher))
@@ -80,6 +81,7 @@ func TestBuiltInTalks(t *testing.T) {
 		t.Fatalf("%d talks: %v", len(c.Talks), err)
 	}
 	s := roomSite{t, buildSite(t, c)}
+	t.Run("a round's page is small", func(t *testing.T) { checkRoundPages(t, roomSite{t, s.site}) })
 	for _, talk := range c.Talks {
 		if err := talk.Check(c.Course); err != nil {
 			t.Error(err)
@@ -92,17 +94,60 @@ func TestBuiltInTalks(t *testing.T) {
 			}
 		}
 		if want, err := os.ReadFile(file); err != nil || got != string(want) {
-			t.Errorf("the talk differs from %s (%v). If talks.yaml still names the right slides, run this test with -update-transcripts.\n%s", file, err, got)
+			t.Errorf("the talk differs from %s (%v). If it was edited, run this test with -update-transcripts.\n%s", file, err, got)
 		}
 		for _, lang := range phrase.Languages[1:] {
 			if talk.Title[lang] == "" || talk.About[lang] == "" {
 				t.Errorf("%s has no title or description in %s", talk.ID, lang)
 			}
-			if talk.ID != "failover-and-redlock" {
-				continue // only this one picks slides by position, and the others are slow to open
-			}
 			if translated, _ := playTalk(t, s, lang, talk.ID); !slices.Equal(translated, english) {
 				t.Errorf("%s visits\n%q in %s, and\n%q in English", talk.ID, translated, lang, english)
+			}
+		}
+	}
+}
+
+// checkRoundPages measures the page that every phone loads at once when a talk enters a round.
+func checkRoundPages(t *testing.T, s roomSite) {
+	const maxBytes = 50_000
+	code, _ := s.open(url.Values{"talk": {"distributed-locks"}})
+	opened, err := s.site.config.Rooms.Find(httptest.NewRequest("GET", "/", nil), code)
+	var scenes []room.Scene
+	if err != nil || opened.Inspect(t.Context(), func(r *room.Room, now time.Time) { scenes = r.State(now).Scenes }) != nil {
+		t.Fatalf("cannot read the room: %v", err)
+	}
+	measured := 0
+	for i, scene := range scenes {
+		if !isPlacedRound(&scene) {
+			continue
+		}
+		measured++
+		opened.Inspect(t.Context(), func(r *room.Room, now time.Time) {
+			_, err = r.Do(now, room.Participant{Owner: true}, &room.Command{Do: "slide", Index: i})
+		})
+		for _, lang := range phrase.Languages {
+			request, reply := httptest.NewRequest("GET", "/"+lang+"/room/"+code, nil), httptest.NewRecorder()
+			request.Header.Set("Accept-Encoding", "gzip")
+			s.site.ServeHTTP(reply, request)
+			t.Logf("%s, %s: %d bytes", scene.Of, lang, reply.Body.Len())
+			if err != nil || reply.Code != http.StatusOK || reply.Body.Len() > maxBytes {
+				t.Errorf("status %d (%v); want a page of at most %d bytes", reply.Code, err, maxBytes)
+			}
+		}
+	}
+	if measured != 4 {
+		t.Errorf("the talk has %d pages of rounds, want 4", measured)
+	}
+}
+
+func TestEveryStepOfTheRoundsHasNotes(t *testing.T) {
+	course := newCourseRooms(t).site.config.Course
+	for _, lang := range phrase.Languages {
+		all := rounds.Front(course, lang).Challenges()
+		for i, x := range all {
+			lacksTable := i == len(all)-1 && x.Notes.Table == ""
+			if x.Notes.Vote == "" || x.Notes.Won == "" || lacksTable {
+				t.Errorf("%s, %s: the notes are %+v", x.ID, lang, x.Notes)
 			}
 		}
 	}

@@ -16,7 +16,7 @@ func TestATalksRoomInvitesALateLearner(t *testing.T) {
 	results := eval[string](instructor.tab, `location.href`)
 	instructor.waitNavigation(func() { instructor.activate(`a[href*="teach?class"]`) })
 	instructor.waitNavigation(func() { instructor.activate(`[name="talk"][value="failover-and-redlock"]`) })
-	instructor.wait(`document.body.dataset.status && document.querySelectorAll(".outline-lesson").length === 2`)
+	instructor.wait(`document.body.dataset.status && Boolean(document.querySelector("[data-room-part=upcoming]").textContent)`)
 	room := root + "en/room/" + eval[string](instructor.tab, `document.body.dataset.room`)
 	const invitedJS = `document.querySelector(".invitation").open`
 
@@ -28,7 +28,7 @@ func TestATalksRoomInvitesALateLearner(t *testing.T) {
 	anonymous.press(kb.Escape)
 	anonymous.wait(`localStorage["lockstep.invitation.skipped"] !== undefined`)
 
-	eval[bool](instructor.tab, `(document.querySelector('[data-room-do="quiz"][data-id$="/independent"]').click(), true)`)
+	eval[bool](instructor.tab, `(document.querySelector('[data-room-do="quiz"][data-id$="/how-long"]').click(), true)`)
 	late := editorPage{open(t, room, phone)}
 	late.wait(`document.querySelector(".poll input")?.checkVisibility() && document.querySelector("#site-nav [data-room-do=invitation]")?.hidden === false`)
 	if eval[bool](late.tab, invitedJS) {

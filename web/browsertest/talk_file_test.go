@@ -43,6 +43,7 @@ func TestATalkMovesIntoARoundAndBack(t *testing.T) {
 	waitNote("Welcome.")
 	h.next("One key")
 	waitNote("Point at the key.")
+	h.next("The next step")
 
 	h.next("open the vote")
 	viewer.waitAcrossReloads(`document.body?.dataset.ballot === "open"`)
