@@ -19,6 +19,7 @@ func TestLessonManualExamples(t *testing.T) {
 	}
 	_, rest, _ := strings.Cut(string(page), "````markdown\n")
 	text, rest, _ := strings.Cut(rest, "````\n")
+	rest, _, _ = strings.Cut(rest, "\n## Talks\n") // package talks loads those examples
 	text += strings.Join(regexp.MustCompile("(?s)```\\w+\n.*?```\n").FindAllString(rest, -1), "\n")
 	tree := fstest.MapFS{"example.en.md": {Data: []byte(text)}}
 	err = fs.WalkDir(lessons.FS, "code", func(name string, entry fs.DirEntry, err error) error {

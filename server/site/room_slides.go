@@ -54,6 +54,9 @@ func (s roomSlide) IsText() bool { return len(s.Pages) > 0 }
 // Excerpt returns the start of a screen's text, which tells it from others under the same heading.
 func (s roomSlide) Excerpt() string {
 	const length = 100
+	if s.Kind == deck.Heading {
+		return ""
+	}
 	text := []rune(strings.Join(strings.Fields(stripTags(string(s.Body))), " "))
 	if len(text) > length {
 		return string(text[:length]) + "…"

@@ -11,7 +11,7 @@ import (
 )
 
 const ownTalk = "---\ntitle: Week 3\ntalk: {id: week-3}\n---\nSpoken welcome.\n\n" +
-	"## Play\n```round\nfrom: game#crash-it\n```\nSpoken rules.\n\n" +
+	"## Play\n```round\nfrom: game#one\n```\nSpoken rules.\n\n" +
 	"```quiz\n{id: why, kind: single, ask: Choose., answers: [{text: This, right: true}, {text: That, reply: Wrong.}]}\n```\n" +
 	"## Live\n```demo\nname: failover\n```\nSpoken log.\n\n" +
 	"## Watch\n\nSpoken answer.\n\n```scene\n{id: slow, scenario: S1.D, title: A slow holder}\n```\n" +
@@ -19,13 +19,17 @@ const ownTalk = "---\ntitle: Week 3\ntalk: {id: week-3}\n---\nSpoken welcome.\n\
 	"## Read\n\n- [The lesson](breaking)\n"
 
 func newTalkRooms(t *testing.T) roomSite {
+	game := strings.NewReplacer(
+		"## Crash it", "## Crash it {#one}",
+		"id: guard-it", "id: guard-it\nnotes: {vote: Spoken vote., won: Spoken win., table: Spoken table.}",
+	).Replace(ownRounds)
 	files := fstest.MapFS{
 		"breaking.en.md": {Data: []byte(challengeLesson)}, "w.en.md": {Data: []byte(ownTalk)},
-		"game.en.md":      {Data: []byte(strings.Replace(ownRounds, "id: guard-it", "id: guard-it\nnotes: {vote: Spoken vote., won: Spoken win., table: Spoken table.}", 1))},
+		"game.en.md":      {Data: []byte(game)},
 		"playground.yaml": {Data: []byte("rounds: game\ngroups: []\n")},
 		talks.File: {Data: []byte(`
-- {id: lecture, title: Our lecture, lessons: [{lesson: breaking, notes: {~title: Go slowly.}}]}
-- {id: revision, title: Our revision, lessons: [{lesson: breaking, notes: {~title: Go quickly.}}]}`)},
+- {id: lecture, title: Our lecture, lessons: [{lesson: w, notes: {~title: Go slowly.}}]}
+- {id: revision, title: Our revision, lessons: [{lesson: w, notes: {~title: Go quickly.}}]}`)},
 	}
 	c := newSiteWithLessons(t, files).config
 	c.Rooms = newRoomSite(t, "").site.config.Rooms

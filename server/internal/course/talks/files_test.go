@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -107,6 +109,19 @@ func TestMistakesHaveTheirLine(t *testing.T) {
 		_, _, err := loadFiles(t, map[string]string{row.file: row.text})
 		if got := fmt.Sprint(err); !strings.HasPrefix(got, row.at) || !strings.Contains(got, row.want) {
 			t.Errorf("%s\ngives %q, want %q at %s", row.text, got, row.want, row.at)
+		}
+	}
+}
+
+func TestTheManualsExamples(t *testing.T) {
+	page, err := os.ReadFile("../../../../docs/lessons.md")
+	examples := regexp.MustCompile("(?s)\n## Talks\n.*?````markdown\n(.*?)````.*?```yaml\n(.*?)```").FindStringSubmatch(string(page))
+	if examples == nil {
+		t.Fatalf("the manual has no examples of talks: %v", err)
+	}
+	for file, text := range map[string]string{"w.md": strings.Replace(examples[1], "id: lost-lock", "id: week-3", 1), File: examples[2]} {
+		if talk, _, err := loadFiles(t, map[string]string{file: text}); talk == nil || err != nil {
+			t.Errorf("%s is not a valid talk: %v", file, err)
 		}
 	}
 }
