@@ -67,6 +67,7 @@ var moduleSubmissions = []submission{
 	wrong("no result", 12, "", "did not return it", "return await task", "await task"),
 	wrong("an error that is only logged", 12, "", "did not throw", moduleTask, moduleTask+".catch(console.error)"),
 	wrong("a release without a catch", 12, "", "did not return it", moduleRelease, "timed(redis.eval(RELEASE, args))"),
+	wrong("a release whose timeout escapes", 12, "", "did not return it", moduleRelease, "timed(redis.eval(RELEASE, args).catch(console.error))"),
 
 	wrong("no deadline of its own", 13, "", "both in the critical section", moduleExpiry, "{}"),
 	wrong("a deadline only after a renewal", 13, "", "both in the critical section", "    startLease(sent);\n", ""),
