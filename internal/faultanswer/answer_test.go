@@ -38,6 +38,7 @@ func TestAnswers(t *testing.T) {
 		{"single", "link:A>*@1.3s link:A>*@2.2s", trace.Heal, "harmless", safe + "A was back before its lock expired."},
 		{"single", "link:B>*@1.3s link:B>*@2.2s", trace.Heal, "harmless", safe + "B is back, and can ask for the lock again."},
 		{"sentinel; cluster.replicated.min_replicas_to_write=1", "node:n2@3s node:n2@33s", trace.Hold, "harmless", "protected: The lock works again. For 30 s, n1 had too few replicas to grant the lock."},
+		{"single; faults=[{at: 0s, slow: {link: [B, n1], by: 200ms}}]", "node:n1@20s node:n1@21s", trace.Heal, "harmless", "lucky: B is locked out, but the data is intact. B left an orphaned key on n1."},
 		{"single", "link:A>*@1s", trace.Write, "reconnect A", "lucky: A is locked out, but the data is intact. A finished before its lock expired."},
 		{"sentinel", "node:n1@2.7s", trace.Promote, "harmless", lucky + "n2 took over with A’s key, which had been copied in time. No further failover is possible."},
 		{"single", "link:B>*@1s client:A@2s", trace.Write, "reconnect B", "lucky: B is locked out, but the data is intact. " + paused + "but B was cut off from Redis."},

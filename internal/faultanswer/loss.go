@@ -226,7 +226,8 @@ func (r *run) quit(t *turn) string {
 // absence returns the clause for link 3, which says why nobody acquired the lock that a turn lost.
 func (r *run) absence(t *turn) string {
 	who, s := r.other(t.who), r.states.At(t.end)
-	refused := func(e *trace.Event) bool { return isFailedAttempt(e) && e.Who == who && e.Why == trace.WhyRefused }
+	failed := func(e *trace.Event) bool { return isFailedAttempt(e) && e.Who == who }
+	refused := func(e *trace.Event) bool { return failed(e) && e.Why == trace.WhyRefused }
 	refusedByTyped := func(e *trace.Event) bool {
 		blocks := func(l *history.Lease) bool { return l.Covers(e) && slices.Contains(r.voters(r.states.At(e)), l.Node) }
 		return refused(e) && slices.ContainsFunc(r.typed, blocks)
@@ -250,6 +251,8 @@ func (r *run) absence(t *turn) string {
 		key = "paused"
 	case r.first(t.loss, t.end, refused) != nil:
 		key = "refused"
+	case r.first(t.loss, t.end, failed) != nil:
+		key = "failed"
 	}
 	return r.say("absent."+key, "who", who, "nodes", r.grantors(s))
 }

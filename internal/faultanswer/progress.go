@@ -153,7 +153,7 @@ func (r *run) failsOtherwise(e *trace.Event) bool {
 // lockout returns the headline and the reason for a harmless finding, if a client cannot acquire the lock
 // again. Otherwise they are "".
 func (r *run) lockout(f finding) (headline, reason string) {
-	if f.kind >= stopped || r.harms != nil || r.endsOutage(f) {
+	if f.kind >= stopped || r.harms != nil {
 		return "", ""
 	}
 	for _, who := range r.clients {

@@ -69,6 +69,7 @@ func TestAccountsOfRunsWithSeveralFaults(t *testing.T) {
 			"expired mid-job at 5 s", "could not renew", "At 5 s: A’s lock expires",
 		},
 		{one, "{at: 1s, partition: {cut: [[A], [n1]]}}", "separated A from n1", "A finished before", "A: waits"},
+		{one, "{at: 0s, slow: {link: [B, n1], by: 200ms}}, {at: 2s, pause: {client: A, for: 8s}}, {at: 15s, crash: {node: n1, restart: 1s}}", "Latency between B and n1", "but B failed to acquire it", ""},
 		{five, "{at: 1s, clock: {node: n1, jump: 10s}}", "one at a time", "4 of 5 nodes still have A’s key", "then 4 of 5 nodes"},
 		{five + "lock.quorum=4; lock.retries=0; ", "{at: 0s, partition: {cut: [[A, B], [n4, n5]]}}", "The quorum is 4 nodes, and no attempt got more than 3", "", "cut off"},
 	} {
@@ -196,4 +197,18 @@ func checkAccounts(t *testing.T, name string, events []*trace.Event, checked map
 		check("the story lasts until the damage", page, to >= events[i].T)
 	}
 	return v.Why, x.Reason, page.Describe(end)
+}
+
+func TestAShortBarKeepsBothNodeCounts(t *testing.T) {
+	r := run.Run{Scenario: "shop", Params: []run.Param{
+		{Name: "cluster", Value: "{independent: 5}"}, {Name: "lock.kind", Value: "redlock"},
+		{Name: "clients.A.repeat.until", Value: "5s"}, {Name: "clients.B.repeat.until", Value: "5s"},
+		{Name: "faults", Value: "[{at: 1s, flush: {node: n1}}, {at: 1.2s, flush: {node: n2}}, {at: 1.6s, flush: {node: n3}}]"},
+	}}
+	events := because.Pointers(must(playUntil(&r, 0)))
+	v := verdict.Judge(english(), events)
+	page := timechart.VerdictStory(english(), timechart.Run{Events: events, Answer: faultanswer.ForVerdict(english(), events, v)}, v.At)
+	if svg := string(page.Picture(460, 260, draw.Options{ID: "test"}).SVG()); !strings.Contains(svg, "5→3 of 5") {
+		t.Errorf("A acquired five nodes and kept three, but the labels are %q", regexp.MustCompile(`[^>]* of 5[^<]*`).FindAllString(svg, -1))
+	}
 }

@@ -130,9 +130,10 @@ func (p *storyPanel) readLock() {
 			continue
 		}
 		same := open != nil && sameKey(s.key, open.key)
+		lost := open != nil && (!same || s.lapsed && open.hold != nil)
 		if s.since == s.nodes.Election {
 			p.readElection(s)
-		} else if open != nil && (!same || s.lapsed && open.hold != nil) && !open.ended && !states[i-1].down {
+		} else if lost && !open.ended && !states[i-1].down {
 			p.readLoss(open, s.since)
 		}
 		if s.key == nil {
@@ -167,12 +168,13 @@ func (p *storyPanel) nodeCount(t *tenure) []string {
 	if n := len(t.counts); n > 0 {
 		first, last = t.counts[0], t.counts[n-1]
 	}
-	count := []string{"first", strconv.Itoa(first), "n", strconv.Itoa(last), "of", strconv.Itoa(len(p.start.Clients[0].Nodes))}
-	texts := []string{p.say("story.nodes", count...), p.words.Say("scene.of", count...)}
+	var texts []string
+	n, all := strconv.Itoa(last), strconv.Itoa(len(p.start.Clients[0].Nodes))
 	if first != last {
-		texts = slices.Insert(texts, 0, p.say("story.nodes.changed", count...))
+		texts = append(texts, p.say("story.nodes.changed", "first", strconv.Itoa(first), "n", n, "of", all))
+		n = strconv.Itoa(first) + "→" + n
 	}
-	return texts
+	return append(texts, p.say("story.nodes", "n", n, "of", all), p.words.Say("scene.of", "n", n, "of", all))
 }
 
 // ttlOf returns the label of a key's TTL if that explains the length of its bar, or else nil.
