@@ -17,7 +17,7 @@ demo.notes.redlock.first: "Tunjuk nod yang terhenti. A masih menghantar SET kepa
 demo.notes.redlock.pause: "Kira balasan OK, dan tunjuk PX, iaitu TTL dalam milisaat. A mencapai kuorum. A akan terjeda selepas kali terakhir ia menyemak kunci, sejurus sebelum menulis."
 demo.notes.redlock.skip: "Tunjuk kunci pada nod: TTL terus berjalan semasa jeda. TTL itu panjang hanya untuk memberi masa bercakap, jadi beritahu kelas bahawa kita melangkau ke penghujungnya."
 demo.notes.redlock.expiry: "Tunjuk bar yang semakin pendek. Klien yang terjeda tidak dapat memperbaharui kuncinya, dan tidak sedar apabila kunci itu luput."
-demo.notes.redlock.resume: "Tunjuk laporan, kemudian A. Arahan A yang seterusnya ialah menulis, jadi menyemak kunci sekali lagi tidak membantu. Tanya apa yang masih boleh menghalangnya."
+demo.notes.redlock.resume: "Tunjuk laporan, kemudian A. Langkah A yang seterusnya ialah menulis, jadi menyemak kunci sekali lagi tidak membantu. Tanya apa yang masih boleh menghalangnya."
 demo.notes.redlock.done: "Tunjuk laporan, yang tidak menyemak token pagar. Satu jeda boleh melebihi TTL pada semua nod serentak, jadi menambah nod tidak membantu."
 demo.notes.redlock.remedy: "Penyelesaiannya ialah token pagar (fencing token). Untuk mencubanya, mulakan demo dengan token pagar dalam Sediakan, atau jalankan lockstep demo redlock --web."
 demo.notes.redlock-fenced.done: "Tunjuk token pagar. Laporan mengingati token tertinggi yang pernah dilihatnya, dan menolak penulisan dengan token yang lebih rendah, walau apa pun yang dipercayai klien."
