@@ -8,6 +8,7 @@ import (
 	"testing/fstest"
 
 	"lockstep/server/internal/course/talks"
+	"lockstep/server/room"
 )
 
 const ownTalk = "---\ntitle: Week 3\ntalk: {id: week-3}\n---\nSpoken welcome.\n\n" +
@@ -88,5 +89,11 @@ func TestABallotIsComputedOnce(t *testing.T) {
 			t.Fatalf("the ballot is %v: %v", q, err)
 		}
 		c.stage = nil // it plays the runs
+	}
+}
+
+func TestTalksKnowARoomsLimit(t *testing.T) {
+	if talks.MaxScenes != room.MaxScenes {
+		t.Errorf("a talk may have %d scenes, but a room holds %d", talks.MaxScenes, room.MaxScenes)
 	}
 }

@@ -9,10 +9,12 @@ import (
 	"lockstep/server/internal/course/deck"
 	"lockstep/server/internal/course/rounds"
 	"lockstep/server/lesson"
-	"lockstep/server/room"
 	"lockstep/sim/strictyaml"
 	"lockstep/web/phrase"
 )
+
+// MaxScenes is the limit of package room, which the course may not import. A test keeps them equal.
+const MaxScenes = 100
 
 // Check returns an error for each lesson and row that the talk names and the course lacks, apart
 // from those of [Talk.Warnings], or else one if the talk does not fit in a room.
@@ -25,8 +27,8 @@ func (t *Talk) Check(course *lesson.Course) error {
 		return err
 	}
 	for _, lang := range phrase.Languages {
-		if scenes := t.countScenes(course, lang); scenes > room.MaxScenes {
-			return t.errorf("a room holds at most %d scenes, and this talk has %d; split the talk", room.MaxScenes, scenes)
+		if scenes := t.countScenes(course, lang); scenes > MaxScenes {
+			return t.errorf("a room holds at most %d scenes, and this talk has %d; split the talk", MaxScenes, scenes)
 		}
 	}
 	return nil
