@@ -38,12 +38,10 @@ func TestTheProjectorFollowsThePresentersDrag(t *testing.T) {
 	projector.waitInViewport(".ballot-join")
 	projector.wait(`!document.querySelector("#stage .handle").checkVisibility({visibilityProperty: true})`)
 	playSolution()
-	p.wait(`!document.querySelector(".show-before").hidden && document.querySelector(".strip-own").textContent.includes("Watchdog")`)
-	eval[bool](p, `document.querySelector(".show-before").click(), true`)
-	projector.wait(`document.querySelector("#stage").dataset.sheet === "before"`)
 
 	// It also opens the same cell of the final table, which the clicker closes.
 	eval[bool](p, `lockstepViewer.send("do", document.getElementById("stage"), "challenge", [...document.querySelectorAll(".goal")].at(-1).dataset.for), true`)
+	p.waitForText(".ballot-round", "Round 4 of 4")
 	h.next("Open the vote")
 	playSolution()
 	h.next("Finish")
@@ -60,10 +58,10 @@ func TestATapDuringAnOutageCountsOrThePhoneSaysSo(t *testing.T) {
 	f := serve(t)
 	c := openRoom(t, f, "en/lesson/using-a-library")
 	flaky := newFrontend(t, f.upstream(), "/")
-	viewer := waitStage(open(t, flaky.address+"en/room/"+c.code, phone))
+	viewer := waitStage(open(t, flaky.address+"en/room/"+c.code, screen{width: 375, height: 553, touch: true, reducedMotion: true}))
 	viewer.allowErrors("WebSocket", "ERR_CONNECTION", "Failed to load resource")
 	c.presenter.clickRoomButton("predict")
-	viewer.wait(`document.querySelector(".poll-form")?.checkVisibility()`)
+	viewer.waitInViewport("#poll-ask", "[data-room-part=poll-said]")
 	tapOffline := func(option string, meanwhile ...string) {
 		flaky.disconnect()
 		viewer.wait(`document.body.dataset.status === "reconnecting"`)

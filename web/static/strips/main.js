@@ -88,20 +88,13 @@ const attachToStage = (stage, hosts) => {
     caption?.replaceChildren(sheet.positions[sheet.input.valueAsNumber].caption);
     fails?.replaceChildren(sheet.fails);
   };
-  /** @param {boolean} pressed */
-  const showBefore = (pressed) => {
-    before?.setAttribute("aria-pressed", String(pressed));
-    sheet.show(pressed ? startOf(current) : current, true);
-  };
   /** Names the result on the stage, in any language. */
   const subject = () => `${stateOf(stage).challenge} ${stateOf(stage).shown}`;
   const otherWindow = mirror("stage", {
-    read: () => ({ of: subject(), isBefore: sheet.address !== current, moved: sheet.moved }),
+    read: () => ({ of: subject(), moved: sheet.moved }),
     isChanged: () => Boolean(stateOf(stage).sheet),
-    apply: ({ of, isBefore, moved }) => {
-      if (!loaded || of !== subject()) return;
-      showBefore(isBefore);
-      sheet.moveTo(moved);
+    apply: ({ of, moved }) => {
+      if (loaded && of === subject()) sheet.moveTo(moved);
     },
   });
   /** @type {Sheet} */
@@ -145,8 +138,9 @@ const attachToStage = (stage, hosts) => {
     describe();
   });
   before?.addEventListener("click", () => {
-    showBefore(before.getAttribute("aria-pressed") !== "true");
-    otherWindow.send();
+    const pressed = before.getAttribute("aria-pressed") !== "true";
+    before.setAttribute("aria-pressed", String(pressed));
+    sheet.show(pressed ? startOf(current) : current, true);
   });
   onEvent(stage, "lockstep-side", (step) => sheet.moveTo(sideAt(step)));
   // Ask explains the run that was played, so the picture returns to it.
