@@ -23,4 +23,4 @@ room.ballot.next.play: "Play “{move}”"
 
 site.class.rounds: "Rounds"
 site.class.totals.rounds: "Passed in the rounds"
-site.class.rounds.about: "✓ Passed and ✗ Failing are the learner’s own attempts, graded by the server. Votes in a room do not count."
+site.class.rounds.about: "✓ Passed and ✗ Failing are the learner’s own attempts, graded by the server. Votes in a room are scored separately."

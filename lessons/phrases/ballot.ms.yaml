@@ -23,4 +23,4 @@ room.ballot.next.play: "Mainkan “{move}”"
 
 site.class.rounds: "Pusingan"
 site.class.totals.rounds: "Lulus dalam pusingan"
-site.class.rounds.about: "✓ Lulus dan ✗ Belum lulus ialah cubaan pelajar sendiri, yang dinilai oleh pelayan. Undi di dalam bilik tidak dikira."
+site.class.rounds.about: "✓ Lulus dan ✗ Belum lulus ialah cubaan pelajar sendiri, yang dinilai oleh pelayan. Undi di dalam bilik dikira berasingan."

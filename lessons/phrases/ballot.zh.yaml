@@ -23,4 +23,4 @@ room.ballot.next.play: "执行“{move}”"
 
 site.class.rounds: "回合"
 site.class.totals.rounds: "回合通过数"
-site.class.rounds.about: "✓ 通过和 ✗ 未通过是学员自己的尝试，由服务器评定。课堂上的投票不计入。"
+site.class.rounds.about: "✓ 通过和 ✗ 未通过是学员自己的尝试，由服务器评定。课堂上的投票单独计分。"

@@ -12,11 +12,7 @@ func TestAClassShowsTheRounds(t *testing.T) {
 	class := createClass(t, s, "title=Locks")
 	ali, mei := class.join(t, s, "Ali"), class.join(t, s, "Mei")
 	class.join(t, s, "Raj")
-	header := func() string {
-		line, _, _ := strings.Cut(s.expect(t, 200, class.path("results.csv"), class.cookie, ""), "\n")
-		return strings.TrimSpace(line)
-	}
-	before := header()
+	before := class.header(t, s)
 	if strings.Contains(before, task) || strings.Contains(s.expect(t, 200, class.path("table"), class.cookie, ""), `data-kind="rounds"`) {
 		t.Error("the class shows the rounds before anyone has played them")
 	}
@@ -28,9 +24,56 @@ func TestAClassShowsTheRounds(t *testing.T) {
 	classwork(t, s, 200, "attempt", fields{"token": mei, "task": task, "link": links[1]})
 	classwork(t, s, 200, "attempt", fields{"token": ali, "task": task, "link": links[2]})
 	class.wantColumn(t, s, "round "+task, "Ali=passed Mei=failing Raj=")
-	if after := header(); !strings.HasPrefix(after, before+",round break-the-shop/outlast-the-lock,") {
+	if after := class.header(t, s); !strings.HasPrefix(after, before+",round break-the-shop/outlast-the-lock,") {
 		t.Errorf("the rounds are not the last columns: %s", after)
 	}
 	wantContains(t, s.expect(t, 200, class.path("table"), class.cookie, ""),
 		`data-task="`+task+`" data-status="passed"`, `data-challenges="0" data-rounds="1"`, "1 / 8")
+}
+
+// testClassVotes has the instructor on server a and the learners on server b.
+func testClassVotes(t *testing.T, a, b *testServer) {
+	const fault, repair = "break-the-shop/outlast-the-lock", "break-the-shop/keep-the-lock"
+	class := createClass(t, a, "title=Locks")
+	ali, mei, raj := class.join(t, b, "Ali"), class.join(t, b, "Mei"), class.join(t, b, "Raj")
+	before := class.header(t, a)
+	vote := func(token, ballot, round, key, name string) {
+		votes := fields{ballot: fields{"round": round, "option": "<span data-move='" + key + "'>" + name + "</span>"}}
+		classwork(t, b, 200, "report", fields{"token": token, "votes": votes})
+	}
+	vote(ali, fault, "R/q1/1", "0 client:B", "")
+	vote(ali, fault, "R/q1/1", "0 resource:stock", "") // a change
+	vote(mei, fault, "R/q1/1", "0 client:B", "<script>")
+	vote(mei, fault, "R/q2/1", "0 resource:stock", "") // a retry
+	vote(mei, repair, "R/q3/1", "card 0", "Longer TTL")
+	vote(raj, repair, "R/q3/1", "card 0", "A card that was replaced")
+	vote(raj, "no/such", "R/q1/1", "0 client:B", "")
+	vote(raj, fault, strings.Repeat("R", 33), "0 client:B", "")
+
+	const answered, right = "votes break-the-shop answered (self-reported)", "votes break-the-shop right first time (self-reported)"
+	class.wantColumn(t, a, answered, "Ali=1 Mei=2 Raj=0")
+	class.wantColumn(t, a, right, "Ali=1 Mei=0 Raj=0")
+	if after := class.header(t, a); after != before+","+answered+","+right {
+		t.Errorf("the votes are not the only new columns, or not the last: %s", after)
+	}
+	page := a.expect(t, 200, class.path("table"), class.cookie, "")
+	wantContains(t, page, "1 of 2 missed", "(1): Crash B", "(1): Longer TTL", `data-votes0="1"`, "1 / 2<")
+	a.get(t, "en/lesson/"+fault) // where a missed choice leads
+	if strings.Contains(page, "No wrong answers") {
+		t.Error("the page says that no answer was wrong")
+	}
+
+	for _, token := range []string{ali, mei} {
+		classwork(t, b, 200, "leave", fields{"token": token})
+	}
+	if after := class.header(t, a); after != before {
+		t.Errorf("votes remain after their members have left: %s", after)
+	}
+}
+
+// header returns the first line of the CSV.
+func (c taughtClass) header(t *testing.T, s *testServer) string {
+	t.Helper()
+	line, _, _ := strings.Cut(s.expect(t, 200, c.path("results.csv"), c.cookie, ""), "\n")
+	return strings.TrimSpace(line)
 }

@@ -97,6 +97,7 @@ func TestClassOnSQLite(t *testing.T) {
 
 func testClassAndRoom(t *testing.T, a, b *testServer) {
 	t.Run("class", func(t *testing.T) { testClass(t, a, b) })
+	t.Run("votes", func(t *testing.T) { testClassVotes(t, a, b) })
 	t.Run("room", func(t *testing.T) { testRoomTasks(t, a, b) })
 	t.Run("invitation", func(t *testing.T) { testInvitation(t, a, b) })
 }

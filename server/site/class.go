@@ -55,6 +55,7 @@ type classPages struct {
 	inMemory   bool // classes are lost when the server stops
 	hasRooms   bool
 	outliner   *outliner
+	votes      *voteGrader
 	responder  *classResponder
 	phrases    map[string]phrase.Catalog
 	csrf       *http.CrossOriginProtection

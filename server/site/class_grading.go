@@ -40,6 +40,11 @@ func (o *outliner) outline(lang string, answered ...string) *gradebook.Outline {
 	if l, ok := o.course.Lesson(lang, overview.Slug); ok && slices.Contains(answered, l.Slug) {
 		outline.AddOverview(played(o.log, l))
 	}
+	for _, slug := range answered {
+		if l, ok := o.course.Lesson(lang, slug); ok && l.Talk != nil {
+			outline.AddTalk(played(o.log, l))
+		}
+	}
 	if game := rounds.Front(o.course, lang); game != nil {
 		outline.AddRounds(game.Lesson)
 	}

@@ -16,6 +16,7 @@ type learnerAPI struct {
 	classes   *classes.Service
 	rooms     *classRooms
 	outliner  *outliner
+	votes     *voteGrader
 	grader    *attemptGrader
 	responder *classResponder
 	phrases   map[string]phrase.Catalog
@@ -36,6 +37,10 @@ type membership struct {
 	Nickname string   `json:"nickname"`
 	Summary  string   `json:"summary"`
 	Ungraded []string `json:"ungraded"` // tasks that are only self-reported
+
+	// TakesVotes is always set. An earlier release ignores votes in rounds and talks, so the
+	// browser repeats a report until a reply has this.
+	TakesVotes bool `json:"takesVotes"`
 }
 
 // departure is the reply to "leave".
@@ -88,14 +93,14 @@ func (a *learnerAPI) leave(w http.ResponseWriter, r *http.Request, c classes.Cre
 
 // update handles the actions that add or change a row.
 func (a *learnerAPI) update(w http.ResponseWriter, r *http.Request, request classRequest) (_ any, err error) {
-	ctx, lang, address := r.Context(), langOf(r), turns.ClientID(r.RemoteAddr)
+	lang := langOf(r)
 	outline := a.outliner.outline(lang, gradebook.SavedLessons(request.Saved)...)
 	var member *classes.Member
 	switch r.PathValue("action") {
 	case "join":
 		member, err = a.join(r, request)
 	case "report":
-		member, err = a.classes.Update(ctx, address, request.Credential, func(record *gradebook.Record) { record.Report(outline, request.Saved) })
+		member, err = a.report(r, outline, request)
 	case "attempt":
 		member, err = a.recordAttempt(r, outline.Task(request.Task), request)
 	default:
@@ -114,9 +119,24 @@ func (a *learnerAPI) update(w http.ResponseWriter, r *http.Request, request clas
 	return a.describe(lang, outline, member), nil
 }
 
+// report records a browser's progress and its votes in the rounds.
+func (a *learnerAPI) report(r *http.Request, outline *gradebook.Outline, request classRequest) (*classes.Member, error) {
+	votes, err := a.votes.grade(r.Context(), request.Votes)
+	if err != nil {
+		return nil, err
+	}
+	return a.classes.Update(r.Context(), turns.ClientID(r.RemoteAddr), request.Credential, func(record *gradebook.Record) {
+		record.Report(outline, request.Saved)
+		for _, vote := range votes {
+			record.AddVote(vote)
+		}
+	})
+}
+
+// describe omits the score in the rounds, which would give away the answer to an open vote.
 func (a *learnerAPI) describe(lang string, outline *gradebook.Outline, member *classes.Member) membership {
 	record := member.Record
-	m := membership{Credential: member.Credential, Code: string(member.Class.Code), Title: member.Class.Title, Nickname: record.Nickname, Ungraded: []string{}}
+	m := membership{Credential: member.Credential, Code: string(member.Class.Code), Title: member.Class.Title, Nickname: record.Nickname, Ungraded: []string{}, TakesVotes: true}
 	for _, task := range slices.Concat(outline.Tasks, outline.Rounds) {
 		if record.Status(task.Name()) == gradebook.SelfReported {
 			m.Ungraded = append(m.Ungraded, task.Name())

@@ -18,10 +18,13 @@ const maxMissedQuestions = 10
 type classTable struct {
 	Learners []learnerRow
 	Lessons  []*gradebook.Lesson
-	Columns  []*gradebook.Lesson // the lessons that a member has begun, including the overview
+	Columns  []*gradebook.Lesson // the lessons that a member has begun, including the overview and talks
 	Topics   []topicChoice       // what a room for the class can open with
 	Groups   []taskGroup         // exercises, challenges and rounds
 	Missed   []gradebook.MissedQuestion
+
+	Games         []gradebook.Game // those in which a member has voted
+	MissedBallots []gradebook.MissedQuestion
 
 	Invitation, KeyLink string // absolute URLs
 	QR                  qrView // encodes the invitation URL
@@ -75,7 +78,11 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 		Root:       root,
 		Invitation: root + "c/" + code, KeyLink: root + lang + "/class/" + code + "/table#key=" + r.key, Loopback: isLoopbackURL(root),
 	}
-	for _, l := range outline.LessonsFor(records...) {
+	if table.Games, err = p.votes.games(r.Context(), lang, records); err != nil {
+		return err
+	}
+	table.MissedBallots = gradebook.MostMissedBallots(table.Games, records, maxMissedQuestions)
+	for _, l := range slices.Concat(outline.LessonsFor(records...), outline.Talks) {
 		if slices.ContainsFunc(records, func(r *gradebook.Record) bool { return r.Lesson(l).Completed || r.Lesson(l).Answered > 0 }) {
 			table.Columns = append(table.Columns, l)
 		}
@@ -139,7 +146,8 @@ func checkName(c phrase.Catalog, task *gradebook.Task, check int) string {
 }
 
 // serveCSV writes a CSV file with one row per learner. Column names do not depend on the
-// language. The rounds come last, so that they move no other column when they appear.
+// language. Rounds, votes and talks come last, so that they move none of the course's columns
+// when they appear.
 func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error {
 	learners, err := r.learners()
 	if err != nil {
@@ -148,6 +156,10 @@ func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error 
 	records := classes.Records(learners)
 	outline := p.outliner.outline(langOf(r.Request), gradebook.AnsweredLessons(records)...)
 	tasks, lessons, rounds := outline.TasksFor(records...), outline.LessonsFor(records...), outline.RoundsFor(records...)
+	games, err := p.votes.games(r.Context(), langOf(r.Request), records)
+	if err != nil {
+		return err
+	}
 	header := []string{"nickname", "last active (UTC)"}
 	for _, task := range tasks {
 		kind := "exercise"
@@ -157,12 +169,17 @@ func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error 
 		header = append(header, kind+" "+task.Name())
 	}
 	for _, l := range lessons {
-		for _, column := range []string{"completed", "answered", "right first time"} {
-			header = append(header, fmt.Sprintf("lesson %s %s (self-reported)", l.Slug, column))
-		}
+		header = append(header, "lesson "+l.Slug+" completed (self-reported)")
+		header = append(header, scoreColumns("lesson", l)...)
 	}
 	for _, task := range rounds {
 		header = append(header, "round "+task.Name())
+	}
+	for _, game := range games {
+		header = append(header, scoreColumns("votes", game.Lesson)...)
+	}
+	for _, talk := range outline.Talks {
+		header = append(header, scoreColumns("talk", talk)...)
 	}
 	rows := [][]string{header}
 	for _, learner := range learners {
@@ -180,6 +197,14 @@ func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error 
 		for _, task := range rounds {
 			row = append(row, string(learner.Status(task.Name())))
 		}
+		for _, game := range games {
+			score := learner.Score(game)
+			row = append(row, strconv.Itoa(score.Voted), strconv.Itoa(score.Right))
+		}
+		for _, talk := range outline.Talks {
+			result := learner.Lesson(talk)
+			row = append(row, strconv.Itoa(result.Answered), strconv.Itoa(result.Right))
+		}
 		rows = append(rows, row)
 	}
 	h := w.Header()
@@ -188,6 +213,12 @@ func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error 
 	h.Set("Content-Disposition", `attachment; filename="lockstep-class-`+string(r.class.Code)+`.csv"`)
 	w.Write(formatCSV(rows))
 	return nil
+}
+
+// scoreColumns names the CSV's columns for the number of answers and of right first answers.
+func scoreColumns(kind string, l *gradebook.Lesson) []string {
+	name := kind + " " + l.Slug
+	return []string{name + " answered (self-reported)", name + " right first time (self-reported)"}
 }
 
 func ratio(n, of int) string { return fmt.Sprintf("%d / %d", n, of) }

@@ -24,7 +24,8 @@ func newFeatures(c *Config, layout *pageLayout, errors *errorPages) []feature {
 	stage := newStageBuilder(c, layout)
 	jobs := jobqueue.New(runs.ProgramSlots()) // checks and exercises wait in the same queue
 	exercises := &exerciseGrader{grader: grading.NewGrader(c.Library, runs.ProgramSlots()), jobs: jobs, library: c.Library, runs: c.Runs, phrases: c.Phrases}
-	inRooms, loader := roomFeatures(c, layout, errors, csrf, stage, cache)
+	content := &roomContent{course: c.Course, talks: c.Talks, library: c.Library, phrases: c.Phrases, stage: stage, log: c.Log}
+	inRooms, loader := roomFeatures(c, layout, errors, csrf, stage, cache, content)
 	return slices.Concat(
 		[]feature{&staticFiles{assets: c.Assets, errors: errors}, layout.viewers, &healthChecks{ready: c.Ready}},
 		courseFeatures(c, layout, errors, csrf),
@@ -32,7 +33,7 @@ func newFeatures(c *Config, layout *pageLayout, errors *errorPages) []feature {
 		simulationFeatures(c, layout, errors, stage, cache),
 		editorFeatures(c, layout, errors, csrf, stage, cache, jobs, exercises),
 		inRooms,
-		classFeatures(c, layout, errors, csrf, exercises, loader),
+		classFeatures(c, layout, errors, csrf, content, exercises, loader),
 	)
 }
 
@@ -106,14 +107,13 @@ func editorFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *htt
 // roomFeatures returns the pages of rooms, and the loader that finds a request's room. Both are
 // nil if rooms are disabled.
 func roomFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.CrossOriginProtection,
-	stage *stageBuilder, cache *pageCache,
+	stage *stageBuilder, cache *pageCache, content *roomContent,
 ) ([]feature, *roomLoader) {
 	if c.Rooms == nil {
 		return nil, nil
 	}
 	forms := &joinForms{layout: layout, errors: errors}
 	loader := &roomLoader{rooms: c.Rooms, forms: forms, errors: errors, log: c.Log}
-	content := &roomContent{course: c.Course, talks: c.Talks, library: c.Library, phrases: c.Phrases, stage: stage, log: c.Log}
 	classRooms := &classRooms{classes: c.Classes, rooms: c.Rooms}
 	pages := &roomPages{
 		classes: classRooms, loader: loader, views: &roomViewBuilder{content: content, stage: stage, library: c.Library, runs: c.Runs, buildID: c.Build},
@@ -136,22 +136,23 @@ func roomFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.
 // classFeatures returns the pages and APIs of classes, or nil if they are disabled. The loader
 // is nil if rooms are disabled.
 func classFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.CrossOriginProtection,
-	exercises *exerciseGrader, loader *roomLoader,
+	content *roomContent, exercises *exerciseGrader, loader *roomLoader,
 ) []feature {
 	if c.Classes == nil {
 		return nil
 	}
 	outliner := &outliner{course: c.Course, phrases: c.Phrases, log: c.Log}
 	grader := &attemptGrader{exercises: exercises, runs: c.Runs, phrases: c.Phrases}
+	votes := &voteGrader{content: content}
 	responder := &classResponder{phrases: c.Phrases, csrf: csrf, log: c.Log}
 	features := []feature{
 		&classPages{
 			classes: c.Classes, gate: tokenGate(c), needsToken: c.Token != "", inMemory: c.InMemory, hasRooms: c.Rooms != nil,
-			outliner: outliner, responder: responder, phrases: c.Phrases, csrf: csrf, layout: layout, errors: errors,
+			outliner: outliner, votes: votes, responder: responder, phrases: c.Phrases, csrf: csrf, layout: layout, errors: errors,
 		},
 		&learnerAPI{
 			classes: c.Classes, rooms: &classRooms{classes: c.Classes, rooms: c.Rooms},
-			outliner: outliner, grader: grader, responder: responder, phrases: c.Phrases,
+			outliner: outliner, votes: votes, grader: grader, responder: responder, phrases: c.Phrases,
 		},
 	}
 	if loader != nil {

@@ -14,6 +14,8 @@ export const syncKey = "lockstep.progress.sync";
 export const syncProbeKey = "lockstep.progress.probe";
 export const membershipsKey = "lockstep.classes";
 export const classProbeKey = "lockstep.class.probe";
+export const classVotesKey = "lockstep.class.votes";
+export const firstVotesKey = "lockstep.first-votes";
 export const skippedInvitationKey = "lockstep.invitation.skipped";
 /** @type {(slug: string | undefined, record: "done" | "place") => string} */
 export const lessonKey = (slug, record) => `lockstep.lesson.${slug}.${record}`;

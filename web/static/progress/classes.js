@@ -5,6 +5,7 @@ import { classProbeKey, localKeys, membershipsKey, parseSaved, proofKey, readLoc
 import { repeatErasure } from "./erasures.js";
 import { local } from "./local.js";
 import { postQueued } from "./queue.js";
+import { sharedVotes } from "./shared-votes.js";
 
 const api = new URL("classwork/", new URL(document.currentScript?.dataset.page ?? "", location.href));
 const reportedKey = /^lockstep\.lesson\..+\.(done|(answer|first|edition|vote|challenge)\.[^.]+)$/;
@@ -44,12 +45,13 @@ const credential = (token) => ({ token, receipt: list().find((m) => m.token === 
 
 /**
  * Sends a request about a row, and stores what the reply says about the row.
- * @type {(action: string, token: string, request?: object) => Promise<{ungraded: string[]}>}
+ * @type {(action: string, token: string, request?: object) => Promise<{ungraded: string[], takesVotes?: boolean}>}
  */
 async function update(action, token, request) {
   const reply = await post(action, { ...credential(token), ...request }).catch((error) => {
     // Only "gone" is final. After "unknown", the server that has the class may return.
     if (is(error, "gone")) save(membershipsKey, list().map((m) => m.token === token ? { ...m, receipt: undefined, gone: error.cause, confirmed: true } : m));
+    if (is(error, "gone")) sharedVotes.set(token, undefined);
     throw error;
   });
   if (list().some((m) => m.token === token)) remember(reply);
@@ -80,11 +82,12 @@ const retryAt = new Map();
 
 /** @param {string} token */
 async function reportTo(token) {
-  const saved = savedProgress();
-  if (reported.get(token) === JSON.stringify(saved)) return;
-  const { ungraded } = await update("report", token, { saved });
+  const report = { saved: savedProgress(), votes: sharedVotes.get(token) };
+  if (reported.get(token) === JSON.stringify(report)) return;
+  const { ungraded, takesVotes } = await update("report", token, report);
   for (const task of ungraded) await sendProof(token, task);
-  reported.set(token, JSON.stringify(saved));
+  if (takesVotes) reported.set(token, JSON.stringify(report));
+  else retryAt.set(token, performance.now() + retryInterval); // an older server answered, during an upgrade
 }
 
 async function reportAll(evenIfWaiting = true) {
@@ -116,6 +119,7 @@ async function leave(token) {
   const { repeat } = await post("leave", request);
   if (repeat) repeatErasure({ url: new URL("leave", api).href, body: JSON.stringify(request) });
   save(membershipsKey, list().filter((m) => m.token !== token));
+  sharedVotes.set(token, undefined);
 }
 
 /** The server keeps the tokens in cookies too. Scripts can see only this one, which says so. */
@@ -142,9 +146,12 @@ export const classes = {
   list,
   post,
   leave,
+  votes: sharedVotes,
   async join(code, nickname, room) {
     for (const filler of [" ".repeat(1000), null]) save(classProbeKey, filler); // a row without its token could not be erased
-    remember(await post("join", { code, nickname, room }));
+    const membership = await post("join", { code, nickname, room });
+    remember(membership);
+    sharedVotes.set(membership.token, {}); // every form for joining has the notice
     const sent = enqueue(reportAll);
     if (!room) await sent; // in a room, a vote may be waiting
   },

@@ -41,6 +41,15 @@ interface ClassMembership {
   confirmed?: boolean;
 }
 
+/** A first vote in the rounds. See reportedVote in server/site/class_votes.go. */
+interface ClassVote {
+  round: string;
+  option: string;
+}
+
+/** By ballot, as LESSON/ID. */
+type ClassVotes = Record<string, ClassVote>;
+
 /** A request that erases data, and is safe to repeat. */
 interface Erasure {
   url: string;
@@ -161,6 +170,11 @@ interface Progress {
     forget(): Promise<void>;
     /** Erases the row. */
     leave(token: string): Promise<void>;
+    /** The votes to report to a row. They are undefined until its learner has seen the notice. */
+    votes: {
+      get(token: string): ClassVotes | undefined;
+      set(token: string, votes: ClassVotes | undefined): void;
+    };
     /** Sends progress that has changed. */
     report(): Promise<void>;
     /** Asks again about a row that was removed, in case a backup has brought it back. */

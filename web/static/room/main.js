@@ -30,6 +30,7 @@ import "./demo.js";
 import "./task.js";
 import "./saved-answers.js";
 import "./invitation.js";
+import "./class-votes.js";
 import "./guide.js";
 import "./chart.js";
 import "./ballot.js";

@@ -43,12 +43,13 @@ function record({ round, saved, value }) {
 
 /** @type {{round: string, saved: SavedAnswer, value: string} | undefined} */
 let pending;
-let recordedRound = "";
+/** The last vote that was recorded. After an outage, the final choice may arrive when its round has ended. */
+let recorded = { round: "", value: "" };
 
 function flush() {
   if (!pending) return;
   record(pending);
-  [recordedRound, pending] = [pending.round, undefined];
+  [recorded, pending] = [pending, undefined];
 }
 
 function follow() {
@@ -57,9 +58,11 @@ function follow() {
   if (pending?.round !== round) flush();
   const choice = poll && vote?.poll === poll.id ? vote[poll.round] : undefined;
   const open = poll?.phase === "open" && !hasEnded();
-  if (poll?.saved && choice !== undefined && (open || round !== recordedRound)) {
+  if (poll?.saved && choice !== undefined) {
     const { values, joiner = "" } = poll.saved;
-    pending = { round, saved: poll.saved, value: values.filter((_, i) => includes(poll, choice, i)).join(joiner) };
+    const value = values.filter((_, i) => includes(poll, choice, i)).join(joiner);
+    const isRecorded = round === recorded.round && value === recorded.value;
+    pending = isRecorded ? undefined : { round, saved: poll.saved, value };
   }
   if (!open) flush();
 }

@@ -18,8 +18,9 @@ import (
 type Outline struct {
 	Lessons   []*Lesson
 	Questions []*Question
-	Tasks     []*Task // without the exercises, if the server runs no programs
-	Rounds    []*Task // see [Outline.AddRounds]
+	Tasks     []*Task   // without the exercises, if the server runs no programs
+	Rounds    []*Task   // see [Outline.AddRounds]
+	Talks     []*Lesson // see [Outline.AddTalk]
 
 	allTasks []*Task
 	retired  []*Question // these have no text to show

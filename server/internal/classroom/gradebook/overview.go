@@ -9,9 +9,14 @@ import (
 // AddOverview adds the questions of the course's overview. It has the number 0, and does not count
 // among the completed lessons.
 func (o *Outline) AddOverview(source *lesson.Lesson) {
-	o.overview = NewOutline([]*lesson.Lesson{source}).Lessons[0]
-	o.overview.Number = 0
-	o.Questions = append(o.Questions, o.overview.Questions...)
+	o.overview = o.addUnnumbered(source)
+}
+
+func (o *Outline) addUnnumbered(source *lesson.Lesson) *Lesson {
+	l := NewOutline([]*lesson.Lesson{source}).Lessons[0]
+	l.Number = 0
+	o.Questions = append(o.Questions, l.Questions...)
+	return l
 }
 
 // LessonsFor returns the lessons to report for some learners: the numbered ones, and then the

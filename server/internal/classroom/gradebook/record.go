@@ -21,7 +21,7 @@ type Record struct {
 	Nickname string    `json:"nickname,omitempty"`
 	Active   time.Time `json:"active"` // when the results last changed
 
-	// Self-reported: only [Record.Report] writes these.
+	// Self-reported: only [Record.Report] and [Record.AddVote] write these.
 	Completed map[string]bool   `json:"completed,omitempty"`
 	Answers   map[string]Answer `json:"answers,omitempty"`
 	Claimed   map[string]bool   `json:"claimed,omitempty"`
@@ -70,7 +70,9 @@ func (r *Record) Report(o *Outline, saved map[string]string) {
 		for _, key := range []string{".first.", ".answer."} { // predictions, votes and earlier releases have only the second
 			text := get(q.Lesson, key+q.ID)
 			if answer, _ := q.Grade(text, get(q.Lesson, ".edition."+q.ID)); answer != "" && len(text) <= maxAnswerBytes {
-				r.addAnswer(q, text, roundOf(get(q.Lesson, ".vote."+q.ID), text))
+				earlier, _ := r.answerTo(q)
+				round := roundOf(get(q.Lesson, ".vote."+q.ID), text)
+				r.addAnswer(q.Name(), Answer{Saved: text, Edition: q.Edition, Round: round}, earlier == "")
 				break
 			}
 		}
@@ -98,13 +100,15 @@ func roundOf(vote, answer string) string {
 }
 
 // addAnswer records the first answer to a question, or a change of that vote within its round.
-func (r *Record) addAnswer(q *Question, text, round string) {
-	first := r.Answers[q.Name()]
-	if current, _ := r.answerTo(q); current == "" {
-		set(&r.Answers, q.Name(), Answer{Saved: text, Edition: q.Edition, Time: time.Now().UnixMicro(), Round: round})
-	} else if round != "" && round == first.Round && text != first.Saved {
-		first.Saved, first.Changed = text, after(max(first.Time, first.Changed))
-		r.Answers[q.Name()] = first
+func (r *Record) addAnswer(name string, a Answer, isFirst bool) {
+	first := r.Answers[name]
+	sameRound := a.Round != "" && a.Round == first.Round
+	if isFirst {
+		a.Time = time.Now().UnixMicro()
+		set(&r.Answers, name, a)
+	} else if sameRound && a.Saved != first.Saved {
+		first.Saved, first.Changed = a.Saved, after(max(first.Time, first.Changed))
+		r.Answers[name] = first
 	}
 }
 
@@ -176,9 +180,9 @@ func (r *Record) Status(task string) Status {
 	return NotStarted
 }
 
-func set[V any](m *map[string]V, key string, value V) {
+func set[K comparable, V any](m *map[K]V, key K, value V) {
 	if *m == nil {
-		*m = make(map[string]V)
+		*m = make(map[K]V)
 	}
 	(*m)[key] = value
 }

@@ -50,9 +50,9 @@ func (r *Record) Totals(o *Outline) (t Totals) {
 			t.Challenges++
 		}
 	}
-	for _, l := range o.LessonsFor(r) {
+	for _, l := range slices.Concat(o.LessonsFor(r), o.Talks) {
 		result := r.Lesson(l)
-		if result.Completed && l != o.overview {
+		if result.Completed && l.Number > 0 {
 			t.Lessons++
 		}
 		t.Answered, t.Right = t.Answered+result.Answered, t.Right+result.Right
@@ -72,27 +72,44 @@ type MissedQuestion struct {
 func MostMissed(o *Outline, records []*Record, limit int) []MissedQuestion {
 	var list []MissedQuestion
 	for _, q := range o.Questions {
-		m, mistakes := MissedQuestion{Question: q}, make(map[template.HTML]int)
+		var counter missCounter
 		for _, r := range records {
-			answer, right := r.answerTo(q)
-			if answer == "" {
-				continue
-			}
-			m.Answered++
-			if !right {
-				m.Missed++
-				mistakes[q.describe(answer)]++
+			if answer, right := r.answerTo(q); answer != "" {
+				counter.add(q.describe(answer), right)
 			}
 		}
-		for _, text := range slices.Sorted(maps.Keys(mistakes)) {
-			if text != "" && mistakes[text] > m.MistakeCount {
-				m.Mistake, m.MistakeCount = text, mistakes[text]
-			}
-		}
-		if m.Missed > 0 {
-			list = append(list, m)
+		list = append(list, counter.result(q))
+	}
+	return rankMissed(list, limit)
+}
+
+// missCounter counts the first answers to one question.
+type missCounter struct {
+	answered int
+	mistakes map[template.HTML]int
+}
+
+func (c *missCounter) add(answer template.HTML, right bool) {
+	c.answered++
+	if !right {
+		set(&c.mistakes, answer, c.mistakes[answer]+1)
+	}
+}
+
+func (c *missCounter) result(q *Question) MissedQuestion {
+	m := MissedQuestion{Question: q, Answered: c.answered}
+	for _, text := range slices.Sorted(maps.Keys(c.mistakes)) {
+		n := c.mistakes[text]
+		m.Missed += n
+		if text != "" && n > m.MistakeCount {
+			m.Mistake, m.MistakeCount = text, n
 		}
 	}
+	return m
+}
+
+func rankMissed(list []MissedQuestion, limit int) []MissedQuestion {
+	list = slices.DeleteFunc(list, func(m MissedQuestion) bool { return m.Missed == 0 })
 	slices.SortStableFunc(list, func(a, b MissedQuestion) int {
 		return cmp.Or(b.Missed-a.Missed, a.Answered-b.Answered)
 	})

@@ -1,0 +1,85 @@
+// Gives a member's first vote on each ballot to their classes. A vote counts only if it is cast after
+// the notice, which is on the form for joining, or else in a dialog here. See server/site/class_votes.go.
+import { setText } from "../../lib/dom.js";
+import { hasState } from "../../lib/figure.js";
+import { firstVotesKey, parseSaved, readLocal, readSession, roomKey, writeLocal, writeSession } from "../../lib/saved.js";
+import { isBallot } from "./ballot-state.js";
+import { part, say, stage } from "./dom.js";
+import { changed, hasEnded, onChange, state } from "./state.js";
+
+const room = document.body.dataset.room;
+const memberships = () => lockstepProgress.classes.list().filter(({ gone }) => !gone);
+
+/**
+ * @typedef {object} Seen What this browser last saw of the room's ballots.
+ * @property {ClassVotes} votes Its first votes. Anonymous ones are noted too, so that a retry after joining does not pass for one.
+ * @property {string[]} tokens The rows that had the notice by then. A vote that appears later counts for these.
+ */
+
+/** @type {(token: string, ballot: string, vote: ClassVote) => void} */
+function share(token, ballot, vote) {
+  const { classes } = lockstepProgress;
+  const votes = classes.votes.get(token);
+  const isReplay = votes?.[ballot] && votes[ballot].round !== vote.round;
+  if (!votes || isReplay) return;
+  classes.votes.set(token, { ...votes, [ballot]: vote });
+  classes.report();
+}
+
+/**
+ * Returns this browser's first vote in a poll, once the room has confirmed it.
+ * @param {import("./frames.js").Poll} poll
+ */
+function confirmedVote({ id, options }) {
+  const { vote } = state.you;
+  if (vote?.poll !== id) return undefined;
+  const round = vote[1] === undefined ? 2 : 1;
+  const option = options[vote[round]]?.en;
+  return option ? { round: `${room}/${id}/${round}`, option } : undefined;
+}
+
+function follow() {
+  const { poll, screen } = state.room;
+  if (!poll?.question || !isBallot(poll)) return;
+  const game = `${room}/${screen?.restarts ?? 0}`;
+  const stored = readLocal(firstVotesKey);
+  /** @type {Seen} */
+  const seen = parseSaved(stored)?.[game] ?? { votes: {}, tokens: [] };
+  const [first, vote] = [seen.votes[poll.question], confirmedVote(poll)];
+  const isChange = first?.round === vote?.round && first?.option !== vote?.option;
+  if (vote && (!first || isChange)) {
+    seen.votes[poll.question] = vote;
+    for (const token of seen.tokens) share(token, poll.question, vote);
+  }
+  seen.tokens = memberships().map(({ token }) => token).filter(lockstepProgress.classes.votes.get);
+  const text = JSON.stringify({ [game]: seen });
+  if (text !== stored) writeLocal(firstVotesKey, text);
+}
+
+/**
+ * Asks a member who has not seen the notice in this browser. A refusal lasts for this room.
+ * @param {HTMLDialogElement} dialog
+ */
+async function giveNotice(dialog) {
+  const { classes, choose } = lockstepProgress;
+  await classes.restored;
+  const unaware = memberships().filter(({ token }) => !classes.votes.get(token));
+  const declinedKey = roomKey("votes-declined");
+  if (unaware.length === 0 || readSession(declinedKey)) return;
+  setText(part("votes-notice-about"), say("room.votes-notice.about", { title: unaware.map(({ title }) => title).join(" / ") }));
+  if (await choose(dialog.id)) unaware.forEach(({ token }) => classes.votes.set(token, classes.votes.get(token) ?? {}));
+  else writeSession(declinedKey, "yes");
+  changed();
+}
+
+const dialog = part("votes-notice"); // only viewers have it, and only if the server has classes
+if (dialog instanceof HTMLDialogElement) {
+  let due = hasState(stage, "rounds");
+  onChange(() => {
+    if (state.status !== "open") return;
+    follow();
+    if (!due || hasEnded()) return;
+    due = false;
+    giveNotice(dialog);
+  });
+}
