@@ -31,7 +31,7 @@ var stepPhrases = map[lecture.Kind]string{
 	lecture.Reveal: "room.desk.poll.reveal",
 	lecture.Counts: "room.desk.poll.show",
 	lecture.Result: "room.next.solution",
-	lecture.Ending: "challenge.rounds.finish",
+	lecture.Ending: "room.next.scores",
 }
 
 func (c *roomContent) stepsOf(v *roomRequest, s roomSlide) []lecture.Step {

@@ -44,7 +44,7 @@ func TestTheProjectorFollowsThePresentersDrag(t *testing.T) {
 	p.waitForText(".ballot-round", "Round 4 of 4")
 	h.next("Open the vote")
 	playSolution()
-	h.next("Finish")
+	h.next("Show the scores")
 	const cell = `.ending-table [data-cell$="the-crash/row-2"]`
 	p.wait(`document.querySelector('` + cell + `')?.checkVisibility()`)
 	p.enterOn(cell)
