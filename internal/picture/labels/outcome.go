@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 )
 
@@ -77,6 +78,8 @@ func OutcomeOf(st *trace.State, r *trace.ResourceState) Outcome {
 		o.Headline = Say([]string{"scene.outcome.charged-once", "scene.double-charge", "scene.outcome.charged"}[min(applied, 3)-1], "n", n)
 	case r.Kind == "stock" && applied == 0:
 		o.Headline = Say("scene.outcome.in-stock", "n", r.Value)
+	case r.Kind == "stock" && !o.Damaged && !shop.In(st) && lostUpdate(st, r): // a shop shows its sum instead
+		o.Headline, o.Damaged = Say("scene.outcome.sold-twice"), true
 	case r.Kind == "stock":
 		o.Headline = Say("scene.outcome.sold", "n", n, "of", strconv.FormatInt(stock, 10))
 	case len(lost) == 1:
@@ -89,6 +92,11 @@ func OutcomeOf(st *trace.State, r *trace.ResourceState) Outcome {
 		o.Headline = Say([]string{"scene.outcome.no-writes", "scene.outcome.written-once", "scene.outcome.written"}[min(applied, 2)], "n", n)
 	}
 	return o
+}
+
+// lostUpdate reports whether one client has overwritten another's write to r.
+func lostUpdate(st *trace.State, r *trace.ResourceState) bool {
+	return slices.ContainsFunc(st.Broken, func(v trace.Event) bool { return v.Rule == trace.RuleLostUpdate && v.Resource == r.ID })
 }
 
 // passedFence reports whether a fenced file accepted the write e although it was stale.
