@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 
 	"lockstep/internal/playground/shop"
@@ -159,8 +160,10 @@ func (a *rowsAPI) describe(lang string, setup *lockpanel.Setup, row *lockpanel.R
 	for _, name := range row.Remedies {
 		reply.Remedies = append(reply.Remedies, rowRemedy{name, say.Say("rows.field." + name)})
 	}
-	if l, ok := a.course.Lesson(lang, setup.Lesson(row)); ok {
-		reply.Lesson = rowLesson{"lesson/" + l.Slug, l.Title}
+	target := setup.Lesson(row)
+	slug, _, _ := strings.Cut(target, "#")
+	if l, ok := a.course.Lesson(lang, slug); ok {
+		reply.Lesson = rowLesson{"lesson/" + target, l.Title}
 	}
 	return reply
 }

@@ -1,11 +1,13 @@
 package lockpanel
 
 import (
+	"io/fs"
 	"slices"
 	"strings"
 	"testing"
 
 	"lockstep/internal/testing/coursetest"
+	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -99,13 +101,15 @@ func TestRowsTeachTheirConditionsAndRemedies(t *testing.T) {
 		fault                  Fault
 		text, remedies, lesson string
 	}{
-		{"setup=single", Crash, "Unavailable until it restarts", "fencing fsync", "one-node-is-not-enough"},
-		{"setup=redlock", Crash, "Available with a node down This needs a restart, and a holder with only 3 of the 5", "fencing fsync", "when-redlock-breaks"},
-		{"down_after=30", Crash, "Unavailable for about 31 s", "fencing", "one-node-is-not-enough"},
+		{"setup=single", Crash, "Unavailable until it restarts", "fencing fsync", "one-node-is-not-enough#one-node"},
+		{"setup=redlock", Crash, "and one restarts Available with a node down This needs a restart, and a holder with only 3 of the 5", "fencing fsync", "when-redlock-breaks#restart"},
+		{"down_after=30", Crash, "Unavailable for about 31 s", "fencing", "one-node-is-not-enough#one-node"},
 		{"setup=sentinel", Split, "still reaches the old primary", "fencing", "one-node-is-not-enough"},
 		{"replicas=1", Split, "two primaries", "fencing wait", "one-node-is-not-enough"},
-		{"replicas=1", Crash, "restarts before Sentinel replaces it", "fencing", "one-node-is-not-enough"},
-		{"replicas=1 fsync=on work=50ms", Crash, "Breaks with 1.1 s of work", "fencing wait", "one-node-is-not-enough"},
+		{"replicas=1", Crash, "restarts before Sentinel replaces it", "fencing", "one-node-is-not-enough#one-node"},
+		{"replicas=1 fsync=on work=50ms", Crash, "Breaks with 1.1 s of work", "fencing wait", "one-node-is-not-enough#quick-restart"},
+		{"fsync=on", Crash, "restarts during the failover", "fencing", "one-node-is-not-enough#quick-restart"},
+		{"setup=single", Pause, "about 1 s  The pause begins when the least of the TTL is left", "fencing", "fencing"},
 		{"wait=on", Split, "a replica stays with the old primary", "fencing", "one-node-is-not-enough"},
 		{"setup=single work=8", NoFault, "the lock expires", "watchdog fencing", "how-long"},
 		{"setup=single fencing=on", Pause, "holds the data issues the tokens. Both reads and writes", "", "fencing"},
@@ -118,6 +122,12 @@ func TestRowsTeachTheirConditionsAndRemedies(t *testing.T) {
 		text := plain(said.Result + " " + said.Note + " " + said.Detail)
 		if !strings.Contains(text, c.text) || strings.Join(row.Remedies, " ") != c.remedies || s.Lesson(row) != c.lesson {
 			t.Errorf("%+v: got %q, %v and %s", c, text, row.Remedies, s.Lesson(row))
+		}
+		if slug, anchor, ok := strings.Cut(s.Lesson(row), "#"); ok {
+			source, _ := fs.ReadFile(lessons.FS, slug+".en.md")
+			if !strings.Contains(string(source), "{#"+anchor+"}") && !strings.Contains(string(source), "\nid: "+anchor+"\n") {
+				t.Errorf("%s has no anchor %s", slug, anchor)
+			}
 		}
 	}
 }
@@ -173,5 +183,13 @@ func TestAssumptionsOfFencingAndRenewal(t *testing.T) {
 		if got := plain(f.setup(typed).Assumptions(say, nil)); !strings.HasSuffix(got, ending) {
 			t.Errorf("%s: got %q, want it to end with %q", typed, got, ending)
 		}
+	}
+}
+
+// Joined with 和, these two would say that failover is turned off too.
+func TestChineseAssumptionsStayApart(t *testing.T) {
+	got := newFixture(t).setup("setup=sentinel").Assumptions(coursetest.Phrases(t, "zh"), nil)
+	if !strings.Contains(got, "故障转移、持久化已关闭") {
+		t.Errorf("got %q", got)
 	}
 }

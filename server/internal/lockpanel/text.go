@@ -2,6 +2,7 @@ package lockpanel
 
 import (
 	"strconv"
+	"strings"
 
 	"lockstep/sim/lock"
 	"lockstep/sim/trace"
@@ -130,6 +131,7 @@ func (s *Setup) detailKeys(row *Row) (keys []string) {
 	add(row.DuringFailover, "during-failover")
 	add(row.Reason == reasonEmptyRestart && s.hasSentinels(), "before-failover")
 	add(row.Reason == reasonTwoPrimaries && !row.KeptReplica, "old-primary")
+	add(row.Fault == Pause && row.State == Breaks && s.expires() && !row.Inexact, "worst-moment")
 	add(row.Fault == Slow && row.State == Breaks && s.expires() && !row.Inexact, "whole-work")
 	add(row.Fault == Split && !lockFailed && s.expires(), "no-release")
 	if lockFailed && s.checksTokens() {
@@ -165,12 +167,13 @@ func (s *Setup) Assumptions(say phrase.Catalog, rows []Row) string {
 		text = ""
 	}
 	if len(parts) > 0 {
-		text = then(say, text, say.Say("rows.assumes", "list", words.List(say, parts)))
+		text = then(say, text, say.Say("rows.assumes", "list", strings.Join(parts, say.Say("list.comma"))))
 	}
 	return words.Unbroken(text)
 }
 
-// Lesson returns the slug of the built-in lesson that teaches a row's result, or "".
+// Lesson returns the slug of the built-in lesson that teaches a row's result, or "". If the lesson
+// begins with another subject, "#" and an anchor follow.
 func (s *Setup) Lesson(row *Row) string {
 	o := &s.first().Lock
 	switch lockFailed := row.State == Breaks || row.State == Fenced; {
@@ -188,8 +191,14 @@ func (s *Setup) Lesson(row *Row) string {
 		return ""
 	case s.config.Shards() > 0:
 		return "redis-cluster"
+	case o.Kind == trace.LockRedlock && row.Reason == reasonEmptyRestart:
+		return "when-redlock-breaks#restart"
 	case o.Kind == trace.LockRedlock:
 		return either(lockFailed, "when-redlock-breaks", "redlock-in-five-steps")
+	case row.DuringFailover:
+		return "one-node-is-not-enough#quick-restart"
+	case row.Reason == reasonEmptyRestart:
+		return "one-node-is-not-enough#one-node"
 	}
 	return "one-node-is-not-enough"
 }
