@@ -1,10 +1,10 @@
 # The strips of a challenge's control, and the ending of the rounds.
-challenge.strips.stops: "中断"
+challenge.strips.stops: "无法加锁"
 challenge.strips.value: "{value}，{outcome}"
 challenge.strips.zone.at: "{name}，第 {from}至第 {to}{fault}：{outcome}。"
 challenge.strips.zone.for: "{name}，{fault}在第 {from}至第 {to}结束：{outcome}。"
 challenge.strips.caption.at: "第 {value}{fault}：{outcome}"
-challenge.strips.caption.for: "{fault}到第 {value}：{outcome}"
+challenge.strips.caption.for: "{fault} {length}，到第 {value}：{outcome}"
 challenge.strips.unrepaired: "修复前"
 challenge.strips.table: "每种修复在每种故障下的结果"
 challenge.strips.open: "点选一格，再拖动其中的故障。"

@@ -122,11 +122,11 @@ func (s *Sheet) Frames(o draw.Options) *Frames {
 	for i := range own.positions {
 		tone, label := own.positions[i].describe(s.words, s.control)
 		tones = append(tones, tone)
-		value := seconds(s.words, own.moment(i))
+		value, length := seconds(s.words, own.moment(i)), seconds(s.words, trace.Time(s.control.Values[i]))
 		frames.Positions = append(frames.Positions, Frame{
 			X:       int(s.xs[i] * 1000 / s.storyArea().W),
 			Said:    s.words.Say("challenge.strips.value", "value", value, "outcome", label),
-			Caption: s.words.Say("challenge.strips.caption."+own.varies(), "fault", s.control.Label, "value", value, "outcome", label),
+			Caption: s.words.Say("challenge.strips.caption."+own.varies(), "fault", s.control.Label, "length", length, "value", value, "outcome", label),
 			SVG:     string(s.Picture(i, o).SVG()),
 		})
 	}

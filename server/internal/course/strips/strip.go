@@ -98,8 +98,8 @@ func (s *Strip) findMoved(c *repairs.Control) bool {
 // Phrases end in these words.
 func (s *Strip) varies() string { return [...]string{"at", "for"}[s.moved%2] }
 
-// moment returns where a position lies on the time axis. Pages give this number, and not the
-// slider's value, because it is the one to compare with an edge.
+// moment returns where a position lies on the time axis. This number, and not the slider's
+// value, is the one to compare with an edge.
 func (s *Strip) moment(position int) trace.Time { return s.positions[position].moments[s.moved] }
 
 // read judges one position, and keeps the events of its story.

@@ -70,6 +70,18 @@ func TestAWrongCardDoesNotShowTheSolutionsStrip(t *testing.T) {
 	}
 }
 
+func TestACaptionGivesTheLengthInTheTimelineAndItsEnd(t *testing.T) {
+	x := builtInGame(t, "en").Rounds[0].Challenges[1]
+	sheet := ForCard(coursetest.Phrases(t, "en"), x, Start, Layouts["wide"])
+	if err := sheet.Load(t.Context(), &Cache{Play: player(t)}); err != nil {
+		t.Fatal(err)
+	}
+	frame := sheet.Frames(draw.Options{}).Positions[23]
+	if !strings.Contains(frame.SVG, "slow work 6 s") || frame.Caption != "Slow work for 6 s, until 6.75 s: Sold twice" {
+		t.Errorf("got %q below %s", frame.Caption, frame.SVG)
+	}
+}
+
 func TestASliderMustMoveAFault(t *testing.T) {
 	x := builtInGame(t, "en").Rounds[0].Challenges[1]
 	c := *x.Control
@@ -120,7 +132,7 @@ func TestRequestsShareOneComputationAndItsFailure(t *testing.T) {
 
 func TestASavedTableStandsAlone(t *testing.T) {
 	file := string(NewTable(coursetest.Phrases(t, "en"), builtInGame(t, "en")).File(draw.Options{}))
-	for _, want := range []string{".zone-bad { fill: #", "which fault?</text>", ">One Redis<", ">Sentinel + fencing<", ">Redis crashes<", "slowed", "the database issues", "Lockstep"} {
+	for _, want := range []string{".zone-bad { fill: #", "which fault?</text>", ">One Redis<", ">Sentinel + fencing<", ">Redis crashes<", "slowed", "restarts", "0.75", "the database issues", "Lockstep"} {
 		if !strings.Contains(file, want) {
 			t.Errorf("the file lacks %q", want)
 		}
