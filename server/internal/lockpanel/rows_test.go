@@ -107,8 +107,8 @@ func TestRowsTeachTheirConditionsAndRemedies(t *testing.T) {
 		{"setup=sentinel", Split, "still reaches the old primary", "fencing", "one-node-is-not-enough"},
 		{"replicas=1", Split, "two primaries", "fencing wait", "one-node-is-not-enough"},
 		{"replicas=1", Crash, "restarts before Sentinel replaces it", "fencing", "one-node-is-not-enough#one-node"},
-		{"replicas=1 fsync=on work=50ms", Crash, "Breaks with 1.1 s of work", "fencing wait", "one-node-is-not-enough#quick-restart"},
-		{"fsync=on", Crash, "restarts during the failover", "fencing", "one-node-is-not-enough#quick-restart"},
+		{"replicas=1 fsync=on work=50ms", Crash, "Breaks with 1.1 s of work", "fencing wait", "one-node-is-not-enough#delay-restart"},
+		{"fsync=on", Crash, "restarts during the failover", "fencing", "one-node-is-not-enough#delay-restart"},
 		{"setup=single", Pause, "about 1 s  The pause begins when the least of the TTL is left", "fencing", "fencing"},
 		{"wait=on", Split, "a replica stays with the old primary", "fencing", "one-node-is-not-enough"},
 		{"setup=single work=8", NoFault, "the lock expires", "watchdog fencing", "how-long"},
@@ -125,7 +125,7 @@ func TestRowsTeachTheirConditionsAndRemedies(t *testing.T) {
 		}
 		if slug, anchor, ok := strings.Cut(s.Lesson(row), "#"); ok {
 			source, _ := fs.ReadFile(lessons.FS, slug+".en.md")
-			if !strings.Contains(string(source), "{#"+anchor+"}") && !strings.Contains(string(source), "\nid: "+anchor+"\n") {
+			if !strings.Contains(string(source), "{#"+anchor+"}") && !strings.Contains(string(source), `<a id="`+anchor+`"`) {
 				t.Errorf("%s has no anchor %s", slug, anchor)
 			}
 		}

@@ -196,7 +196,7 @@ func (s *Setup) Lesson(row *Row) string {
 	case o.Kind == trace.LockRedlock:
 		return either(lockFailed, "when-redlock-breaks", "redlock-in-five-steps")
 	case row.DuringFailover:
-		return "one-node-is-not-enough#quick-restart"
+		return "one-node-is-not-enough#delay-restart"
 	case row.Reason == reasonEmptyRestart:
 		return "one-node-is-not-enough#one-node"
 	}
