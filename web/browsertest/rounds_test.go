@@ -88,7 +88,7 @@ func TestRounds(t *testing.T) {
 	b.waitForText(shownSheet+" .strip-other", "Before")
 	b.waitForText(shownSheet+" .strip-own", "Watchdog")
 	eval[bool](b, `document.querySelector(".show-before").click(), true`)
-	b.waitWords("Without the repair\nSlow work for 8.5 s, until 9.25 s: Sold twice", "watchdog")
+	b.waitWords("Without the repair\nLasts 8.5 s, until 9.25 s: Sold twice", "watchdog")
 	eval[bool](b, `document.querySelector(".show-before").click(), true`)
 	b.waitWords("The watchdog renews", "Sold twice")
 
@@ -209,9 +209,9 @@ func TestAResultRestsOnItsStory(t *testing.T) {
 	b.do(chromedp.MouseClickXY(handle.X, handle.Y)) // the arrow keys now move it, and not the playhead
 	b.press(kb.ArrowLeft)
 	b.press(kb.ArrowLeft)
-	b.waitWords("Slow work for 8 s, until 8.75 s: Sold twice", "You broke it")
+	b.waitWords("Lasts 8 s, until 8.75 s: Sold twice", "You broke it")
 	g.clickOn(".show-lanes")
-	b.waitWords("You broke it", "Slow work for")
+	b.waitWords("You broke it", "Lasts")
 	b.waitInViewport(".host .scene-motion .damaged")
 	if b.exists(".host [data-part=overlap]") {
 		t.Error("the boxes mark an overlap that has ended")
@@ -259,7 +259,7 @@ func TestDraggingTheFault(t *testing.T) {
 	}
 	hears("1 s, Stock correct")
 	b.dispatchTouch(input.DispatchTouchEventTypeTouchEnd)
-	b.waitWords("Slow work for 0.25 s, until 1 s: Stock correct", "twice")
+	b.waitWords("Lasts 0.25 s, until 1 s: Stock correct", "twice")
 	if b.exists(".strips .overlap") {
 		t.Error("a short delay has two holders")
 	}
@@ -295,7 +295,7 @@ func TestAWrongCardChangesTheChartInPlace(t *testing.T) {
 	for range 4 {
 		b.press(kb.PageDown)
 	}
-	b.waitWords("Slow work for 4.5 s, until 5.25 s: Sold twice", "You broke it")
+	b.waitWords("Lasts 4.5 s, until 5.25 s: Sold twice", "You broke it")
 	eval[bool](b, `window.chartLeft = false, new MutationObserver(() => { chartLeft ||= !document.querySelector("`+shownSheet+`"); })
 		.observe(document.querySelector("#stage"), {attributes: true}), true`)
 	for _, card := range []struct {
@@ -305,7 +305,7 @@ func TestAWrongCardChangesTheChartInPlace(t *testing.T) {
 		selector := currentMove(fmt.Sprintf(".repair-card:nth-child(%d)", card.nth))
 		b.tapOn(selector)
 		b.waitInViewport(selector + ".failed .card-watch")
-		b.waitWords("Slow work for 4.5 s, until 5.25 s: Stock correct\nThis card still fails after "+card.edge, "twice")
+		b.waitWords("Lasts 4.5 s, until 5.25 s: Stock correct\nThis card still fails after "+card.edge, "twice")
 	}
 	if !eval[bool](b, `new Set([...document.querySelectorAll(".repair-card")].map((card) => getComputedStyle(card).color)).size === 1`) {
 		t.Error("a tried card looks disabled")
@@ -317,7 +317,7 @@ func TestAWrongCardChangesTheChartInPlace(t *testing.T) {
 	b.waitPhase("playing")
 	b.skipTo("missed")
 	b.pickCard(2, "solved")
-	b.waitWords("Slow work for 4.5 s, until 5.25 s: Stock correct", "fails")
+	b.waitWords("Lasts 4.5 s, until 5.25 s: Stock correct", "fails")
 }
 
 func TestLanesShowTheStoryOfTheLastFault(t *testing.T) {

@@ -111,7 +111,7 @@ type Frames struct {
 type Frame struct {
 	X       int    `json:"x"`       // of the fault, in thousandths of the picture's width
 	Said    string `json:"said"`    // the value and the outcome, for screen readers
-	Caption string `json:"caption"` // the same with the fault's name, for the text below the picture
+	Caption string `json:"caption"` // the same in full, for the text below the picture
 	SVG     string `json:"svg"`
 }
 

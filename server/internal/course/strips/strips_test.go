@@ -77,7 +77,7 @@ func TestACaptionGivesTheLengthInTheTimelineAndItsEnd(t *testing.T) {
 		t.Fatal(err)
 	}
 	frame := sheet.Frames(draw.Options{}).Positions[23]
-	if !strings.Contains(frame.SVG, "slow work 6 s") || frame.Caption != "Slow work for 6 s, until 6.75 s: Sold twice" {
+	if !strings.Contains(frame.SVG, "slow work 6 s") || frame.Caption != "Lasts 6 s, until 6.75 s: Sold twice" {
 		t.Errorf("got %q below %s", frame.Caption, frame.SVG)
 	}
 }
