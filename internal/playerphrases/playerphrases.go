@@ -22,7 +22,7 @@ func Select(all phrase.Catalog) phrase.Catalog {
 // server renders.
 func serverOnly(key string) bool {
 	if key == "challenge.won.break" || key == "challenge.lost" || strings.HasPrefix(key, "room.score.class.") {
-		return false // in a room, the viewer credits these results to the class
+		return false // in a room, the viewer rewords these results
 	}
 	topic, rest, _ := strings.Cut(key, ".")
 	switch topic {

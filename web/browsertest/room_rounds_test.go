@@ -112,7 +112,7 @@ func TestAHallVotesOnTheRounds(t *testing.T) {
 	presenter.clickOn(signOf("resource:stock"))
 	presenter.skipTo("solved")
 	phone.waitForText(".score-verdict", "You chose Crash B")
-	phone.waitForText("[data-part=attempt-headline]", "The class broke it")
+	phone.waitForText("[data-part=attempt-headline]", "That broke it")
 	phone.waitInViewport(shownSheet + " .handle")
 
 	// The vote on the repair shows the damage, wherever the phone has dragged the fault.
