@@ -99,12 +99,12 @@ func (f *Frame) tie(c *trace.ClientState, j int) {
 	}
 	class := ""
 	serves := n.Role != trace.RoleReplica && !truth.Replaced(f.st, n)
-	untangled := !f.quorum || f.stepper != nil || f.untouched(c) || shop.In(f.st)
+	holds := truth.Holds(f.st, c, j) && n.Role != trace.RoleReplica
+	untangled := !f.quorum || holds || f.stepper != nil || f.untouched(c) || shop.In(f.st)
 	alone := f.quorum && !f.crowded() && c == f.loneClient()
 	if serves && (alone || c.Belief == nil && untangled) {
 		class = "wire"
 	}
-	holds := truth.Holds(f.st, c, j) && n.Role != trace.RoleReplica
 	relies := truth.Counted(c, j) && (f.quorum || !truth.Agrees(f.st, c))
 	if c.Belief != nil && (holds || relies) {
 		style, alpha := "tie", 1.
