@@ -108,6 +108,7 @@ func TestTalkGoesOnWithoutAWrongSlide(t *testing.T) {
 
 	p.wait(`document.querySelectorAll(".outline-lesson").length === 2`)
 	eval[bool](p, `(window.print = () => dispatchEvent(new Event("beforeprint")), document.querySelector("[data-room-do=print-slides]").click(), true)`)
+	p.wait(`document.documentElement.dataset.handout === "slides"`)
 	if !eval[bool](p, `document.querySelectorAll(".handout .qr").length === 1 && document.querySelector(".handout-page:first-child .qr") !== null`) {
 		t.Error("the room's code is not on the handout's first page alone")
 	}

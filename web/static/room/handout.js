@@ -2,6 +2,7 @@
 // connection to the server.
 import { all, create, find } from "../../lib/dom.js";
 import { onAction, role, say } from "./dom.js";
+import { controlLineBreaks } from "./line-breaks.js";
 import { isChosen } from "./outline.js";
 import { layOut } from "./slides.js";
 import { onChange } from "./state.js";
@@ -58,8 +59,9 @@ function allPages() {
 let layout = "compact";
 
 /** @param {"compact" | "slides"} chosen */
-function printAs(chosen) {
+async function printAs(chosen) {
   layout = chosen;
+  await Promise.allSettled([...images.values()].map((image) => image.decode()));
   print();
 }
 
@@ -76,6 +78,7 @@ function build() {
   document.body.prepend(create("div", { className: "handout" }, ...pages)); // first, so that its pictures find their own ids
   const join = find(".handout .slide-join"); // only the current lesson's title has the room's code
   if (join) find('.handout [data-kind="title"]')?.append(join);
+  controlLineBreaks();
   if (layout === "slides") all(".handout .slide").forEach(layOut);
 }
 
