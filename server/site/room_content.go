@@ -2,6 +2,7 @@ package site
 
 import (
 	"log/slog"
+	"slices"
 	"sync"
 
 	"lockstep/server/internal/course/deck"
@@ -81,7 +82,8 @@ func (c *roomContent) lessonTopic(lang string, l *lesson.Lesson) room.Topic {
 		case *lesson.Predict:
 			base = room.Question{Predict: true, Scene: indexes[x.Scene], At: x.At}
 		}
-		if len(topic.Scenes) > before && !b.Folded {
+		startsTicked := !b.Folded || slices.ContainsFunc(l.Slides.Deck, func(s deck.Slide) bool { return s.ID == b.ID && !s.Folded })
+		if len(topic.Scenes) > before && startsTicked {
 			lastUnfolded = len(topic.Scenes) - 1
 		}
 		for _, p := range blockPolls(c.phrases[l.Lang], b) {

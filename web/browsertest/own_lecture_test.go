@@ -106,7 +106,7 @@ func TestCureSlideEndsOnTheCure(t *testing.T) {
 	c.presenter.waitForText(".control-outcome", "Sold twice")
 	c.pressBefore("Flip the switch", kb.PageDown)
 	c.presenter.wait(`document.querySelector(".control-switch").ariaChecked === "true"`)
-	c.presenter.waitRoomText("upcoming", "WAIT with two replicas")
+	c.presenter.waitRoomText("upcoming", "Code")
 }
 
 func TestPresenterSeesTheNotesOnATablet(t *testing.T) {

@@ -120,14 +120,14 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 		g.wait(summary + ` && !document.getElementById("stage").checkVisibility()`)
 		g.waitForText(".slide[data-kind=summary]", "Only independent nodes")
 	}
-	if ask := c.presenter.texts("#poll-ask")[0]; !strings.Contains(ask, "from the primary guarantee") || c.presenter.scene() != "6" {
+	if ask := c.presenter.texts("#poll-ask")[0]; !strings.Contains(ask, "from the primary guarantee") || c.presenter.scene() != "7" {
 		t.Errorf("the lesson ended in scene %s, after %q", c.presenter.scene(), ask)
 	}
 	c.presenter.press(kb.PageUp)
 	viewer.wait(`!` + summary + ` && document.querySelector(".slide:not([hidden]), .host > .scene-simple").checkVisibility()`)
 
 	c.toggleRow("forgets")
-	c.selectScene("6")()
+	c.selectScene("7")()
 	c.presenter.wait(`document.querySelector("[data-room-do=scene][aria-pressed=true]")`)
 	c.pressNextUntil(`document.body.dataset.scene === "8"`)
 	c.selectScene("8")()

@@ -50,7 +50,7 @@ type Slide struct {
 	Pages   []template.HTML // its content, which takes several screens if it is long; none for a figure
 	Notes   template.HTML   // the prose around it, for the presenter
 	Quizzes []string        // the IDs of the quizzes between it and the next slide
-	Folded  bool            // it is in a "Going deeper" section
+	Folded  bool            // it starts unticked, because it is in a "Going deeper" section
 	Round   *RoundBlock     // only for that kind
 
 	// Place is a name that edits in other sections do not change: ANCHOR~KIND, with a number from the

@@ -29,6 +29,13 @@ var released = sync.OnceValue(func() map[string]map[string]string {
 	return lessons
 })
 
+// foldedSinceRelease lists, by lesson, the released slides that have moved into a "Going deeper" section.
+// Rooms and talks store only their differences from the default choice, so these slides stay in it.
+var foldedSinceRelease = map[string][]string{
+	"the-watchdog":           {"dies+2"},
+	"one-node-is-not-enough": {"narrowed+1", "quick-restart"},
+}
+
 // WasReleased reports whether a release gave the name to a slide or a poll of a built-in lesson.
 func WasReleased(slug, name string) bool { return released()[slug][name] != "" }
 
@@ -49,7 +56,7 @@ func SetPlaces(slides []Slide) {
 }
 
 // KeepReleasedNames replaces the positional IDs of a built-in lesson's slides. A slide that was
-// released keeps the ID that it had then, and any other is named by its Place.
+// released keeps the ID and the default tick that it had then, and any other is named by its Place.
 func KeepReleasedNames(slug string, slides []Slide) {
 	names := make(map[string]string)
 	for name, place := range released()[slug] {
@@ -57,6 +64,7 @@ func KeepReleasedNames(slug string, slides []Slide) {
 	}
 	for i, s := range slides {
 		slides[i].ID = cmp.Or(names[s.Place], s.Place)
+		slides[i].Folded = s.Folded && !slices.Contains(foldedSinceRelease[slug], slides[i].ID)
 	}
 }
 

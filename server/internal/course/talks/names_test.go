@@ -146,3 +146,39 @@ func TestAnchorNamesItsSection(t *testing.T) {
 		t.Errorf("notes = %v, want one on the section's first slide", notes)
 	}
 }
+
+// The golden file lists the released rows that start unticked, and must not grow. If an edit moves
+// a released slide into a fold, add it to foldedSinceRelease in package deck.
+func TestReleasedRowsKeepTheirTicks(t *testing.T) {
+	course := loadCourse(t, lessons.FS, lessons.FS)
+	for _, lang := range phrase.Languages {
+		var unticked strings.Builder
+		for _, l := range course.Lessons(lang) {
+			var names []string
+			for name, chosen := range new(Part).Choice(l) {
+				if !chosen && deck.WasReleased(l.Slug, name) {
+					names = append(names, name)
+				}
+			}
+			slices.Sort(names)
+			fmt.Fprintln(&unticked, l.Slug, names)
+		}
+		golden.Compare(t, "testdata/released-unticked.txt", unticked.String())
+	}
+}
+
+func TestReleasedPlaylistsKeepTheirNotes(t *testing.T) {
+	course := loadCourse(t, lessons.FS, lessons.FS)
+	list, err := Load(lessons.FS, lessons.FS, course)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for slug, want := range map[string]int{"one-node-is-not-enough": 4, "redlock-in-five-steps": 7, "locks-in-ten-minutes": 3} {
+		for _, lang := range phrase.Languages {
+			l, _ := course.Lesson(lang, slug)
+			if notes := Notes(list, nil, l, lang); len(notes) != want {
+				t.Errorf("%s has notes on %d slides, want %d: %v", l.File, len(notes), want, notes)
+			}
+		}
+	}
+}

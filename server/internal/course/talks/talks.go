@@ -33,6 +33,8 @@ type Talk struct {
 
 	at   strictyaml.Value // its entry in File, or else
 	file *deck.Talk       // its front matter
+
+	formerParts []Part // only their notes apply; see keepReleasedNotes
 }
 
 // Part is one lesson of a talk.
@@ -91,6 +93,7 @@ func Load(builtIn, tree fs.FS, course *lesson.Course) (list []*Talk, err error) 
 		own, err = read(tree)
 	}
 	shipped, added := fromFiles(builtIn, tree, course)
+	err = errors.Join(err, keepReleasedNotes(shipped))
 	for _, t := range added {
 		if other := Find(own, t.ID); other != nil {
 			err = errors.Join(err, t.errorf("the talk %q also has the id %q; rename one", other.Title.In(""), t.ID))
@@ -148,7 +151,7 @@ func Notes(list []*Talk, given *Talk, l *lesson.Lesson, lang string) map[string]
 func collectNotes(list []*Talk, l *lesson.Lesson, lang string) map[string][]string {
 	notes, slides := make(map[string][]string), slidesOf(rowsOf(l))
 	for _, t := range list {
-		for _, p := range t.Parts {
+		for _, p := range slices.Concat(t.Parts, t.formerParts) {
 			for _, n := range p.notes {
 				named := n.usual(slides)
 				if p.Lesson != l.Slug || len(named) == 0 {
