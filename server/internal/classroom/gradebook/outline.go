@@ -59,11 +59,23 @@ type Task struct {
 // Name returns LESSON/ID.
 func (t *Task) Name() string { return t.Lesson.Slug + "/" + t.ID }
 
+// releasedOrder lists the tasks of the lessons that have been rearranged since a release. The outline
+// keeps that order, because instructors' spreadsheets refer to the CSV's columns by position.
+var releasedOrder = map[string][]string{"check-up": {"three-in-a-shop", "write-module", "stuck-worker"}}
+
+// restoreOrder sorts one lesson's tasks by a list of IDs, unless it has a task that the list lacks.
+func restoreOrder(tasks []*Task, ids []string) {
+	if !slices.ContainsFunc(tasks, func(t *Task) bool { return !slices.Contains(ids, t.ID) }) {
+		slices.SortFunc(tasks, func(a, b *Task) int { return slices.Index(ids, a.ID) - slices.Index(ids, b.ID) })
+	}
+}
+
 // NewOutline returns the outline of a course's lessons.
 func NewOutline(lessons []*lesson.Lesson) *Outline {
 	o := new(Outline)
 	for i, source := range lessons {
 		l := &Lesson{Lesson: source, Number: i + 1}
+		firstTask := len(o.allTasks)
 		for _, b := range source.Blocks {
 			switch part := b.Part.(type) {
 			case *lesson.Predict:
@@ -76,6 +88,7 @@ func NewOutline(lessons []*lesson.Lesson) *Outline {
 				o.allTasks = append(o.allTasks, &Task{ID: b.ID, Lesson: l, Exercise: part})
 			}
 		}
+		restoreOrder(o.allTasks[firstTask:], releasedOrder[l.Slug])
 		for _, b := range retired.Blocks(source) {
 			q := b.Part.(*lesson.Quiz)
 			l.extra = append(l.extra, l.newQuestion(b, "", quiz(q), q.Edition, q.Identity))
