@@ -8,6 +8,7 @@ import (
 	"lockstep/internal/picture/pacing"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
+	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
 )
 
@@ -111,6 +112,19 @@ func newRoundsHarness(t *testing.T, room string) *harness {
 	}
 	r.open("shop", "")
 	return r
+}
+
+func TestAnUngradedRepairDoesNotShowTheAnswerOfItsBreak(t *testing.T) {
+	r := newRoundsHarness(t, "")
+	answer := func() string { return r.view.text[labpart.Headline] + r.view.text[AttemptSaid] }
+	if answer() == "" {
+		t.Fatal("the first challenge has no answer")
+	}
+	r.noVerdicts = true
+	r.navigate("r=" + repairRun().Link())
+	if name := r.s.playback.shown.puzzle.Name; name != "rounds/repair" || answer() != "" {
+		t.Errorf("%s shows %q before its grade", name, answer())
+	}
 }
 
 func TestTapOnTheWayAppliesAtTheMoment(t *testing.T) {

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -37,7 +38,8 @@ type challengePanel struct {
 	history  *history
 	result   *challengeResult
 
-	shown panelState
+	shown    panelState
+	answered *puzzle // the challenge whose answer is on the page; nil while that is the served one
 }
 
 type panelState struct {
@@ -89,6 +91,10 @@ func (c *challengePanel) draw() {
 	if now.graded {
 		c.view.SetText(labpart.Headline, c.headline(l))
 		c.view.SetText(AttemptSaid, l.answer.Reason)
+		c.answered = l.puzzle
+	} else if l.puzzle != cmp.Or(c.answered, c.result.rules.puzzles[0]) { // that answer would contradict the picture
+		c.view.SetText(labpart.Headline, "")
+		c.view.SetText(AttemptSaid, "")
 	}
 	c.view.SetAttr(Whole, "data-challenge", l.puzzle.Name)
 	c.view.SetAttr(Whole, "data-moment", strconv.Itoa(now.moment))
