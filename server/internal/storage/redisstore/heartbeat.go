@@ -116,7 +116,7 @@ func (h *Heartbeat) reportDifferences(servers map[string]serverInfo) {
 	for _, other := range servers {
 		names := strings.Join(h.info.differences(other), ", ")
 		if names != "" && !h.reported[names] && !current[names] {
-			h.log.Warn("another server on this Redis differs from this one; that is expected only during a rolling upgrade",
+			h.log.Warn("another server on this Redis differs from this one; that is expected only during an upgrade. If lockstep --version shows different Redis formats, stop the old servers now",
 				"different", names, "server", other.Name)
 		}
 		current[names] = true

@@ -123,7 +123,7 @@ func TestHeartbeatWarnsAboutRunningServersOnly(t *testing.T) {
 	first.beat(ctx)
 	first.beat(ctx)
 	for _, log := range []*redistest.Log{firstLog, otherLog} {
-		if log.Count(`different="engine, lessons"`) != 1 {
+		if log.Count(`stop the old servers now" different="engine, lessons"`) != 1 {
 			t.Errorf("want one warning:\n%s", log)
 		}
 	}
