@@ -1,4 +1,4 @@
-// Command readme prints the picture at the top of the README.
+// Command readme prints the README's picture of a round.
 //
 //	go run ./web/readme > web/readme/shop.svg
 //

@@ -18,7 +18,7 @@ import (
 
 // bundledFiles are copied from the checkout into every archive, and into the main npm package. They
 // include every file that the README and the manual link to.
-var bundledFiles = []string{"README.md", "web/readme/shop.svg", "web/readme/live-demo.png", "docs/*.md", "server/deploy/lockstep.service", "server/deploy/nginx.conf"}
+var bundledFiles = []string{"README.md", "web/readme/shop.svg", "web/readme/*.png", "docs/*.md", "server/deploy/lockstep.service", "server/deploy/nginx.conf"}
 
 type release struct {
 	dir, version, ldflags, npmName string

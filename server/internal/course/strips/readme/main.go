@@ -1,4 +1,4 @@
-// Command readme draws the picture at the top of the README: the story of the first card of the
+// Command readme draws the README's picture of a round: the story of the first card of the
 // rounds, above its strips. web/readme runs it.
 package main
 
