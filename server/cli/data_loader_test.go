@@ -3,22 +3,9 @@
 package cli
 
 import (
-	"errors"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 )
-
-// saveFile writes DATA/lessons/NAME by an atomic rename, as many editors do.
-func saveFile(t *testing.T, data, name, text string) string {
-	t.Helper()
-	path := filepath.Join(data, "lessons", filepath.FromSlash(name))
-	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path+".tmp", []byte(text), 0o644), os.Rename(path+".tmp", path)); err != nil {
-		t.Fatal(err)
-	}
-	return path
-}
 
 func TestInvalidFilesAreSkipped(t *testing.T) {
 	data := t.TempDir()

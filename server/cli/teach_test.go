@@ -3,6 +3,7 @@ package cli
 import (
 	"bufio"
 	"context"
+	"errors"
 	"io"
 	"net"
 	"net/http"
@@ -109,4 +110,14 @@ func TestTeachLeavesABusyPort(t *testing.T) {
 	if got := byDefault.freeAddr(addr); got == addr || "127.0.0.1:"+strconv.Itoa(byDefault.busyPort) != addr {
 		t.Errorf("the default address %s became %s, and the busy port is %d", addr, got, byDefault.busyPort)
 	}
+}
+
+// saveFile writes DATA/lessons/NAME by an atomic rename, as many editors do.
+func saveFile(t *testing.T, data, name, text string) string {
+	t.Helper()
+	path := filepath.Join(data, "lessons", filepath.FromSlash(name))
+	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path+".tmp", []byte(text), 0o644), os.Rename(path+".tmp", path)); err != nil {
+		t.Fatal(err)
+	}
+	return path
 }
