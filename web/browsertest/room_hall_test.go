@@ -37,6 +37,7 @@ func TestTheProjectorFollowsThePresentersDrag(t *testing.T) {
 	projector.waitBallot("open")
 	projector.waitInViewport(".ballot-join")
 	projector.wait(`!document.querySelector("#stage .handle").checkVisibility({visibilityProperty: true})`)
+	projector.wait(`!document.querySelector("#challenge-status").textContent.includes("Sample solution")`)
 	playSolution()
 
 	// It also opens the same cell of the final table, which the clicker closes.

@@ -115,7 +115,8 @@ export function setUpMoves() {
   let announcedGoal = all(".goal:not([hidden]) h2", stage)[0];
   const announce = () => {
     const goal = all(".goal:not([hidden]) h2", stage)[0];
-    all("#challenge-status", stage)[0].textContent = `${text.innerText} ${goal === announcedGoal ? "" : goal.textContent}`;
+    const said = text.getClientRects().length > 0 ? text.innerText : ""; // a hidden element's innerText includes the solution
+    all("#challenge-status", stage)[0].textContent = `${said} ${goal === announcedGoal ? "" : goal.textContent}`;
     announcedGoal = goal;
   };
 
