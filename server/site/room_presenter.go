@@ -22,7 +22,10 @@ func (rp *roomPages) servePresenter(v *roomRequest) {
 func (rp *roomPages) addPresenterControls(v *roomRequest, page *view) {
 	x := page.Room
 	x.Screen, x.CSV = "screen", "answers.csv"
-	x.Lessons, x.Classes = presentableLessons(rp.views.content.course, v.lang), rp.classes.choices(v)
+	x.Lessons, x.Classes = rp.views.content.lessonsOf(v), rp.classes.choices(v)
+	if v.topic != 0 {
+		x.ReturnTo = v.scenes[0].Lesson
+	}
 	if first := &v.scenes[0]; first.Lesson == "" && first.Slug != shop.Scenario {
 		x.Scenarios = []topicChoice{{first.Slug, rp.views.content.sceneTitle(v.lang, first)}}
 	}

@@ -3,6 +3,7 @@ package site
 import (
 	"errors"
 	"net/http"
+	"slices"
 	"strconv"
 
 	"lockstep/server/internal/course/overview"
@@ -24,6 +25,21 @@ func presentableLessons(course *lesson.Course, lang string) (list []topicChoice)
 	}
 	if game := rounds.Front(course, lang); game != nil {
 		list = append(list, topicChoice{game.Lesson.Slug, game.Lesson.Title})
+	}
+	return list
+}
+
+// lessonsOf lists the lessons that a room can move to. It starts with those of its own that the course
+// does not list, such as a talk.
+func (c *roomContent) lessonsOf(v *roomRequest) []topicChoice {
+	list := presentableLessons(c.course, v.lang)
+	for _, scene := range slices.Backward(v.scenes) {
+		if slices.ContainsFunc(list, func(t topicChoice) bool { return t.Slug == scene.Lesson }) {
+			continue
+		}
+		if l, ok := c.course.Lesson(v.lang, scene.Lesson); ok {
+			list = slices.Insert(list, 0, topicChoice{scene.Lesson, l.Title})
+		}
 	}
 	return list
 }

@@ -53,6 +53,7 @@ type roomView struct {
 	Retention   string   // when the room will be deleted
 
 	Lessons, Scenarios []topicChoice // where the room can move
+	ReturnTo           string        // the lesson that the room opened with, once it has moved on
 	HasShop            bool
 	Classes            []classChoice // the classes that the presenter teaches
 

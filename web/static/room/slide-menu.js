@@ -1,11 +1,14 @@
 // "Go to a slide": a menu of the talk's ticked slides and demos, and of the choices in the rounds.
-import { run } from "./clicker.js";
+import { isPressing, run } from "./clicker.js";
+import { inDemo } from "./demo.js";
 import { part, render } from "./dom.js";
 import { position } from "./navigation.js";
-import { isChosen } from "./outline.js";
+import { currentSlide, isChosen } from "./outline.js";
 import { isPresenting } from "./present.js";
+import { isCurrent } from "./snapshot.js";
 import { onChange, state } from "./state.js";
-import { ownPart, steps } from "./talk.js";
+import { recall, remember } from "./tab-memory.js";
+import { isIncomplete, ownPart, steps } from "./talk.js";
 
 const menu = /** @type {HTMLSelectElement | null} */ (part("slide-menu"));
 
@@ -24,14 +27,43 @@ function draw() {
   if (here && document.activeElement !== menu) menu.value = String(indexes.findLast((i) => i <= list.indexOf(here)));
 }
 
+/** @type {(step: number) => number} Returns the last step before a demo that shows a slide, or -1. */
+const stepBefore = (step) => steps().slice(0, step).findLastIndex(({ kind, poll, row }) => !poll && kind !== "demo" && isChosen(row));
+
+/** @param {number} step a demo's */
+const isInTurn = (step) => stepBefore(step) < 0 || steps()[stepBefore(step)].row === currentSlide();
+
+/** @param {number} step */
+const startDemo = (step) => run([{ demo: "unavailable" in steps()[step].row.dataset ? "shop" : "start", step }]);
+
+/**
+ * After a demo, the talk continues from the slide that it covered. So the room first moves to the slide
+ * before the demo, which may reload this page.
+ * @param {number} step
+ */
+function goToDemo(step) {
+  if (isInTurn(step)) return startDemo(step);
+  remember("pending-demo", String(step));
+  return run([{ goTo: stepBefore(step), animate: false }]);
+}
+
+function startPendingDemo() {
+  const pending = recall("pending-demo");
+  if (!pending || isPressing() || inDemo || !isCurrent() || isIncomplete()) return;
+  remember("pending-demo", "");
+  const step = Number(pending);
+  if (steps()[step]?.kind === "demo" && isInTurn(step)) startDemo(step);
+}
+
 let byPointer = false;
 
 onChange(draw);
+if (menu) onChange(startPendingDemo);
 menu?.addEventListener("pointerdown", () => { byPointer = true; });
 menu?.addEventListener("keydown", () => { byPointer = false; });
 menu?.addEventListener("change", () => {
   const step = Number(menu.value);
-  const { kind, row } = steps()[step];
   if (byPointer) menu.blur(); // the clicker's keys would choose another slide
-  run([kind === "demo" ? { demo: "unavailable" in row.dataset ? "shop" : "start", step } : { goTo: step, animate: true }]);
+  if (steps()[step].kind === "demo") goToDemo(step);
+  else run([{ goTo: step, animate: true }]);
 });
