@@ -48,6 +48,8 @@ func TestTheProjectorFollowsThePresentersDrag(t *testing.T) {
 	h.next("Show the scores")
 	const cell = `.ending-table [data-cell$="the-crash/row-2"]`
 	p.wait(`document.querySelector('` + cell + `')?.checkVisibility()`)
+	projector.wait(`document.querySelector(".ending-table .scene")?.getBoundingClientRect().height > innerHeight * 0.8`)
+	projector.waitInViewport(".ending-table")
 	p.enterOn(cell)
 	projector.waitForText("dialog[open] .strip-own", "Sentinel")
 	p.press(kb.PageDown)
