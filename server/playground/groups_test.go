@@ -43,7 +43,7 @@ func TestEveryScenarioIsListed(t *testing.T) {
 		}
 		listed += len(g.Scenarios)
 	}
-	if n := len(library.Names()) - 1; listed != n { // every scenario except "check"
+	if n := len(library.Names()) - 3; listed != n { // every scenario except "check" and the two of the talks
 		t.Errorf("%d scenarios are listed, want %d", listed, n)
 	}
 }

@@ -258,6 +258,7 @@ func TestEndedRoom(t *testing.T) {
 	c.presenter.clickRoomButton("end")
 	c.presenter.clickRoomButton("end-yes")
 	c.presenter.waitRoomText("standing", "This room has ended.")
+	c.presenter.wait(`document.querySelector('a[href="answers.csv"]').checkVisibility()`)
 	for _, name := range []string{"next", "dark", "code", "scene", "end"} {
 		if at := fmt.Sprintf("[data-room-do=%s]", name); eval[bool](c.presenter.tab, fmt.Sprintf(`document.querySelector(%q).checkVisibility()`, at)) {
 			t.Errorf("the presenter's page still offers %s", name)
