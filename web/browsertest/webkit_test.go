@@ -54,6 +54,7 @@ func TestSafari16PaintsARound(t *testing.T) {
 	w.open(rounds + "outlast-the-lock")
 	w.waitForText(".moment-name", "holds the lock")
 	w.waitForPaint(".moment-name")
+	w.wait(`(e => e.scrollWidth <= e.clientWidth)(document.querySelector(".rounds-crumb"))`) // a clipped "Round 1 of 4" reads "Round 4"
 
 	w.open(rounds + "keep-the-lock")
 	w.waitForText(shownSheet+" .finding-text.halo", "lock expires")
