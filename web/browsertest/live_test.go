@@ -127,7 +127,9 @@ func TestLiveClickerOnTheProjector(t *testing.T) {
 	}
 	projector.press(kb.PageDown)
 	viewer.waitForText("[data-room-part=asked]", "when A resumes?")
-	viewer.wait(`scrollY > 0`)
+	viewer.waitInViewport("#poll-ask", ".poll-form")
+	viewer.emulate(screen{width: 375, height: 400, touch: true})
+	viewer.wait(`(scrollTo(0, 100), scrollY > 0)`)
 	projector.waitForText("#poll-ask", "when A resumes?")
 	if !eval[bool](projector, `document.getElementById("live-status").checkVisibility() && !document.querySelector("#live-guide p").checkVisibility()`) {
 		t.Error("beside a poll, the projector must show the Live badge and no instruction")
