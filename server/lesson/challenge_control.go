@@ -101,7 +101,7 @@ func (c *compiler) verifyChallengeControl(x *Challenge, events []trace.Event) er
 	case x.control == nil:
 		return nil
 	case !timechart.HasStory(&events[0]):
-		return x.controlAt.Errorf("a control needs a timeline, which shows one or two clients with a built-in, exclusive Redis lock; remove control")
+		return x.controlAt.Errorf("a control needs a time chart of one or two clients with a built-in, exclusive Redis lock; remove control")
 	}
 	for _, d := range x.designs() {
 		r := x.Run

@@ -105,7 +105,7 @@ func (s *Strip) moment(position int) trace.Time { return s.positions[position].m
 // read judges one position, and keeps the events of its story.
 func (s *Strip) read(p *position, c *repairs.Control, events []trace.Event) error {
 	if !timechart.HasStory(&events[0]) {
-		return errors.New("no timeline can show the run")
+		return errors.New("no time chart can show the run")
 	}
 	last := &events[len(events)-1]
 	kept, recovered := horizon.Recovered(events)
