@@ -5,7 +5,7 @@
 rounds: break-the-shop
 
 # Scenarios that only links open.
-unlisted: [check, last-item, two-orders]
+unlisted: [check, talk-last-item, talk-two-orders]
 
 groups:
   - id: start-here

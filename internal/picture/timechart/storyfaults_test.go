@@ -95,7 +95,7 @@ func TestKeysOfAFailedAttemptAreNoHold(t *testing.T) {
 
 func TestAnOverwrittenSaleIsDamageWhileItemsRemain(t *testing.T) {
 	for ttl, want := range map[string]string{"2s": "✕ item sold twice", "5s": ">sold 2 of 20<"} {
-		r := storyRun(&run.Run{Scenario: "two-orders", Params: []run.Param{{Name: "lock.ttl", Value: ttl}}}, "")
+		r := storyRun(&run.Run{Scenario: "talk-two-orders", Params: []run.Param{{Name: "lock.ttl", Value: ttl}}}, "")
 		story := timechart.Story{Words: english(), Runs: []timechart.Run{r}}
 		if svg := string(story.Picture(360, 300, draw.Options{ID: "test"}).SVG()); !strings.Contains(svg, want) {
 			t.Errorf("a TTL of %s: no %q in %s", ttl, want, svg)

@@ -7,7 +7,7 @@ import (
 	"lockstep/web/phrase"
 )
 
-// notes is what the presenter reads before performing a step.
+// notes holds the speaker notes for one step of a demo.
 type notes struct {
 	Text     string   // what to point at
 	Remedy   string   // how to try the demo's remedy

@@ -1,4 +1,4 @@
-id: two-orders
+id: talk-two-orders
 title:
   en: Two orders in the shop
   ms: Dua pesanan di kedai

@@ -1,4 +1,4 @@
-id: last-item
+id: talk-last-item
 title:
   en: Two servers and the last item
   ms: Dua pelayan dan unit terakhir
