@@ -153,7 +153,9 @@ func BenchmarkFirstContinue(b *testing.B) {
 	f := serve(b)
 	var button, viewer []float64
 	for b.Loop() {
-		g := blankTab(b, phone)
+		g := newTab(b) // outside the pool: an open, throttled tab would slow down every later measurement
+		g.t = b
+		g.emulate(phone)
 		g.injectScript(timings)
 		g.do(
 			command(network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{
@@ -168,6 +170,8 @@ func BenchmarkFirstContinue(b *testing.B) {
 			}
 		}
 		button, viewer = append(button, eval[float64](g, "timings.button")), append(viewer, eval[float64](g, "timings.viewer"))
+		g.checkConsole()
+		g.close()
 	}
 	b.ReportMetric(percentile(button, 50), "continue-ms")
 	b.ReportMetric(percentile(viewer, 50), "viewer-ms")
