@@ -11,6 +11,7 @@ import (
 	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/checking/faultsweep"
 	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/course/checkopts"
 	"lockstep/server/internal/course/modulecall"
 	"lockstep/sim/goal"
 	"lockstep/sim/run"
@@ -55,7 +56,11 @@ type Check struct {
 	Sweep *faultsweep.Sweep // faults under each of which the goal must also be met; nil for none
 
 	Caller *modulecall.Caller // calls the learner's module; nil to run the program as it is
+
+	checkOptions
 }
+
+type checkOptions = checkopts.Holder
 
 func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 	x := &Exercise{Slug: c.lesson.Slug, Hidden: c.options.NoPrograms, localizer: localizer{c.phrases}}
@@ -135,6 +140,7 @@ func (c *compiler) inlineList(to *[]template.HTML, example string) strictyaml.Re
 // readCheck reads a check and validates it by running it with the scenario's own lock or program.
 func (c *compiler) readCheck(v strictyaml.Value, x *Exercise) (Check, error) {
 	check := Check{Run: x.Run}
+	var options checkopts.Options
 	var params []run.Param
 	var sweep, mayThrow strictyaml.Value // read last, because they name clients
 	err := v.Fields(map[string]strictyaml.Reader{
@@ -148,9 +154,13 @@ func (c *compiler) readCheck(v strictyaml.Value, x *Exercise) (Check, error) {
 		"caller":    c.readCaller(&check.Caller, x),
 		"requires":  readRequirements(&check.Requires, x.Checks),
 		"ttl":       strictyaml.Into(&check.TTL, parseTTL),
+		"show":      strictyaml.Into(&options.Show, strictyaml.ParseBool),
 	}, "name")
+	check.checkOptions = checkopts.Hold(options)
 	switch {
 	case err != nil:
+	case options.Show && slices.ContainsFunc(x.Checks, func(c Check) bool { return checkopts.Of(c).Show }):
+		err = v.Errorf("an earlier check already has show: true; the editor shows one run, so mark only one")
 	case len(check.Requires) > 0:
 		err = refuseRunKeys(v, check.Goal != nil)
 	case check.Goal == nil && check.TTL == 0:
@@ -235,6 +245,9 @@ func (x *Exercise) structure() string {
 		}
 		if check.Sweep != nil {
 			parts = append(parts, "sweep", *check.Sweep)
+		}
+		if checkopts.Of(check).Show {
+			parts = append(parts, "show")
 		}
 	}
 	return joinStructure(parts...)

@@ -42,7 +42,7 @@ func refuseRunKeys(check strictyaml.Value, hasGoal bool) error {
 			return v.Errorf("a check with requires plays its own runs, so it cannot have %s; move that to another check", key)
 		}
 	}
-	for _, key := range []string{"params", "seed", "faults", "sweep", "may_throw"} {
+	for _, key := range []string{"params", "seed", "faults", "sweep", "may_throw", "show"} {
 		if v, ok := check.Get(key); ok && !hasGoal {
 			return v.Errorf("a check with requires plays its own runs, so it cannot have %s without a goal; add one, or move that to another check", key)
 		}

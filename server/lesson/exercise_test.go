@@ -105,6 +105,8 @@ func TestExerciseErrors(t *testing.T) {
 		{check, "{name: N, requires: [fail-closed], ttl: 5s}", "cannot have ttl"},
 		{check, "{name: N, requires: [fail-closed], params: {a: b}}", "cannot have params"},
 		{"holds(A)", "holds(A), caller: {file: a.mjs}", "a caller needs a module"},
+		{check, "{name: N, requires: [fail-closed], show: true}", "cannot have show"},
+		{check, "{name: N, ttl: 5s, show: true}, {name: M, ttl: 5s, show: true}", "mark only one"},
 		{check, "{name: N, ttl: 0s}", "at least 1ms"},
 		{check, "{name: N, ttl: 5}", "5"},
 		{check, "{name: N, goal: holds(A), may_throw: [Z]}", `no client "Z"`},

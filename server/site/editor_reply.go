@@ -25,6 +25,7 @@ type programReply struct {
 	Problem *programProblem `json:"problem,omitempty"`
 	Console []consoleLine   `json:"console,omitempty"`
 	Checks  []checkResult   `json:"checks,omitempty"`
+	Shown   int             `json:"shown,omitempty"` // the index of the check that Run belongs to
 	Solved  bool            `json:"solved,omitempty"`
 	Driver  *programDriver  `json:"driver,omitempty"`
 	Check   *checkReport    `json:"check,omitempty"`

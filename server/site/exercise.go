@@ -77,11 +77,11 @@ func gradeOf(results []grading.Result) gradebook.Grade {
 	return grade
 }
 
-// describeExercise returns a reply that has every check's result, and the run of the first
-// check that failed.
+// describeExercise returns a reply that has every check's result, and the run of the check
+// that [grading.Shown] chooses.
 func describeExercise(library *scenario.Library, c phrase.Catalog, play grading.Player, x *lesson.Exercise, results []grading.Result) (programReply, error) {
-	failed := grading.FirstFailure(results)
-	shown := results[max(failed, 0)]
+	index := grading.Shown(x.Checks, results)
+	shown := results[index]
 	if shown.Events == nil && shown.Problem == nil { // a lock check keeps no traces
 		replay, err := grading.Play(play, shown.Run)
 		if err != nil {
@@ -93,15 +93,15 @@ func describeExercise(library *scenario.Library, c phrase.Catalog, play grading.
 	for i, result := range results {
 		reply.Checks = append(reply.Checks, describeExerciseCheck(library, c, x.Checks[i], result))
 	}
-	if run := reply.Checks[max(failed, 0)].Run; run != nil {
+	if run := reply.Checks[index].Run; run != nil {
 		reply.Run = run
 	}
-	reply.Solved = failed < 0
+	reply.Shown, reply.Solved = index, shown.Passed
 	return reply, nil
 }
 
 func describeExerciseCheck(library *scenario.Library, c phrase.Catalog, check lesson.Check, result grading.Result) checkResult {
-	described := checkResult{Passed: result.Passed, Unchecked: result.Unverified != nil && result.Finding == nil, Run: describeRun(library, &result)}
+	described := checkResult{Passed: result.Passed, Unchecked: result.NotChecked(), Run: describeRun(library, &result)}
 	f := feedback.OfCheck(c, check, result)
 	if f == nil {
 		if result.Unverified != nil {

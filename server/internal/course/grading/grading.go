@@ -8,6 +8,7 @@ import (
 
 	"lockstep/server/internal/checking/faultsweep"
 	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/course/checkopts"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -55,6 +56,9 @@ type Result struct {
 
 // DidNotRun reports whether the program did not compile or was stopped.
 func (r *Result) DidNotRun() bool { return r.Events == nil && r.Problem != nil }
+
+// NotChecked reports whether the check neither passed nor was shown to fail.
+func (r *Result) NotChecked() bool { return r.Unverified != nil && r.Finding == nil }
 
 // WithProgram returns a copy of r in which every client runs source. If r's program
 // imports files, source replaces its entry file and can import them too.
@@ -150,8 +154,17 @@ func cutShort(play Player, result Result) (Result, error) {
 // FirstFailure returns the index of the first check that failed, or else of the first that could
 // not be judged. It returns -1 if every check passed.
 func FirstFailure(results []Result) int {
-	if i := slices.IndexFunc(results, func(r Result) bool { return !r.Passed && (r.Unverified == nil || r.Finding != nil) }); i >= 0 {
+	if i := slices.IndexFunc(results, func(r Result) bool { return !r.Passed && !r.NotChecked() }); i >= 0 {
 		return i
 	}
 	return slices.IndexFunc(results, func(r Result) bool { return !r.Passed })
+}
+
+// Shown returns the index of the check whose run illustrates a grade: the first failure, or after a
+// pass the check that the author marked, which by default is the first.
+func Shown(checks []lesson.Check, results []Result) int {
+	if i := FirstFailure(results); i >= 0 {
+		return i
+	}
+	return max(0, slices.IndexFunc(checks, func(c lesson.Check) bool { return checkopts.Of(c).Show }))
 }

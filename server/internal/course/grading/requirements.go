@@ -66,6 +66,16 @@ func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, 
 	return results, nil
 }
 
+// GradeCheck runs source through one check of an exercise. Its lock check, if it needs one, plays
+// only the probes of that check's requirements.
+func (g *Grader) GradeCheck(ctx context.Context, play Player, check lesson.Check, source string) (Result, error) {
+	results, err := g.Grade(ctx, play, []lesson.Check{check}, source)
+	if err != nil {
+		return Result{}, err
+	}
+	return results[0], nil
+}
+
 // Unverified says why a check did not pass although nothing showed that it fails.
 type Unverified struct {
 	Requirement lockcheck.ID   // empty for a check of the TTL

@@ -54,7 +54,7 @@ func (g *Grader) verifyExercise(play Player, x *lesson.Exercise) error {
 		slices.DeleteFunc(slices.Clone(x.Checks), func(c lesson.Check) bool { return len(c.Requires) > 0 }),
 		slices.DeleteFunc(slices.Clone(x.Checks), func(c lesson.Check) bool { return len(c.Requires) == 0 }),
 	) {
-		if results, err := g.Grade(ctx, play, []lesson.Check{check}, x.Starter); err != nil || !results[0].Passed {
+		if result, err := g.GradeCheck(ctx, play, check, x.Starter); err != nil || !result.Passed {
 			return err
 		}
 	}
