@@ -1,6 +1,7 @@
 package lessons_test
 
 import (
+	"io/fs"
 	"regexp"
 	"testing"
 
@@ -11,6 +12,7 @@ import (
 // Readers copy this advice, and no scene or sample runs it.
 func TestAdviceIsInEveryLanguage(t *testing.T) {
 	const ttlRule = `at least four times.*retr(y|ies)|sekurang-kurangnya empat kali.*cuba semula|至少取故障转移时间的四倍.*重试`
+	const commitsStop = `(all commits stop|semua commit terhenti|所有提交都会卡住).*postgresql.org/docs`
 	for _, tt := range []struct{ file, advice, pattern string }{
 		{"run-once", "a tick's key has the date", `digest:\d{4}-\d\d-\d\dT`},
 		{"run-once", "a tick's row has the date", `'digest', '\d{4}-\d\d-\d\dT`},
@@ -60,6 +62,14 @@ func TestAdviceIsInEveryLanguage(t *testing.T) {
 		{"check-up", "a renewed TTL must outlast a failover", `\{#q-ttl\}\n\n.*(failover|故障转移)`},
 		{"do-you-need-redlock", "a tick's key does not protect a payment", `#keep-the-key.*locks-and-idempotency#provider`},
 		{"pages/cheat-sheet", "managed services evict locks", "`noeviction`.*redis-cluster#managed"},
+		{"fencing", "synchronous replication can stop all commits", `id="synchronous".*` + commitsStop},
+		{"locks-and-idempotency", "synchronous replication can stop all commits", `lost-row: .*` + commitsStop},
+		{"redis-cluster", "WAIT can reach another node", "kind: beware\ntext: .*`WAIT`.*pipeline.*one-node-is-not-enough#wait"},
+		{"do-you-need-redlock", "a tick's key has the scheduled time", `#keep-the-key.*(scheduled date|masa jadual|计划执行的日期)`},
+		{"talk-distributed-locks", "a short TTL is for one Redis", `30 s on one Redis|30 s pada satu Redis|单个 Redis 取 10`},
+		{"talk-distributed-locks", "a long TTL is for a watchdog with replicas", `(replicas.*watchdog|replika.*pengawas|从节点.*看门狗).*\{#failover-ttl\}`},
+		{"talk-distributed-locks", "the panel is small on a projector", `(?s)\{#your-lock\}.*(zoom in|zum masuk|放大)`},
+		{"pages/cheat-sheet", "Redisson has two pitfalls", `- \[ \] .*redisson#lease-time.*redisson#interrupted`},
 	} {
 		for _, lang := range phrase.Languages {
 			text, err := lessons.FS.ReadFile(tt.file + "." + lang + ".md")
@@ -68,6 +78,22 @@ func TestAdviceIsInEveryLanguage(t *testing.T) {
 			}
 			if !regexp.MustCompile(tt.pattern).Match(text) {
 				t.Errorf("%s in %s does not say that %s", tt.file, lang, tt.advice)
+			}
+		}
+	}
+}
+
+// One synchronous replica stops every commit while it is down, and a cluster can split a pipeline.
+func TestNoLessonHasAHarmfulRecipe(t *testing.T) {
+	recipe := regexp.MustCompile(`synchronous_standby_names|cluster\.pipeline\(`)
+	for _, pattern := range []string{"*.md", "pages/*.md"} {
+		names, _ := fs.Glob(lessons.FS, pattern)
+		if len(names) == 0 {
+			t.Fatalf("no file matches %s", pattern)
+		}
+		for _, name := range names {
+			if text, err := lessons.FS.ReadFile(name); err != nil || recipe.Match(text) {
+				t.Errorf("%s has %q (%v)", name, recipe.Find(text), err)
 			}
 		}
 	}

@@ -57,6 +57,7 @@ var foldedSinceRelease = map[string][]string{
 var movedSinceRelease = map[string]map[string]string{
 	"using-a-library": {"sample~sample": "~sample"},
 	"fencing":         {"sample~text": "sample~code"},
+	"redis-cluster":   {"failover~alert": "failover~code"},
 }
 
 // WasReleased reports whether a release gave the name to a heading, a slide or a poll of a built-in lesson.
