@@ -12,8 +12,6 @@ import (
 	"sync"
 	"testing"
 	"time"
-
-	"lockstep/internal/testing/testenv"
 )
 
 // attempts is how often a trial may time out, because a busy machine can exceed a sample's timeouts.
@@ -51,10 +49,7 @@ func TestFaults(t *testing.T) {
 			var running sync.WaitGroup
 			defer running.Wait()
 			rigs := newSlots(4)
-			for i, s := range samples {
-				if !testenv.InSample(i, 3) {
-					continue
-				}
+			for _, s := range samples {
 				goRun(&running, t, s.name, func(t *testing.T) {
 					command := launch(t, s)
 					var checking sync.WaitGroup
@@ -65,8 +60,8 @@ func TestFaults(t *testing.T) {
 					})
 				})
 			}
-			for i, c := range controls {
-				if path.Ext(c.sample) == ext && testenv.InSample(i, 3) {
+			for _, c := range controls {
+				if path.Ext(c.sample) == ext {
 					goRun(&running, t, "control/"+c.name, func(t *testing.T) { c.test(t, samples, launch, pg, checker, rigs) })
 				}
 			}

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testing/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/tutor"
 	"lockstep/server/lesson"
@@ -79,9 +78,6 @@ func TestDeferredCourseMatchesCheckedCourse(t *testing.T) {
 			if !reflect.DeepEqual(outline(l), outline(want[i])) {
 				t.Errorf("%s: got %v, want %v", l.File, outline(l), outline(want[i]))
 			}
-			if !testenv.InSample(i, 4) {
-				continue
-			}
 			if played, err := l.Played(); err != nil || played.Body != want[i].Body || played.Edition != want[i].Edition {
 				t.Errorf("%s differs when it is played later: %v", l.File, err)
 			}
@@ -94,7 +90,7 @@ func TestLessonsPlayWithoutPrograms(t *testing.T) {
 	c := serveCommand{NoPrograms: true}
 	loaded, err := c.loadContent(slog.New(slog.DiscardHandler))
 	mustSucceed(t, err)
-	for _, l := range testenv.Sample(loaded.course.Pages("en"), 4) {
+	for _, l := range loaded.course.Pages("en") {
 		if _, err := l.Played(); err != nil {
 			t.Error(err)
 		}

@@ -12,7 +12,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testing/testenv"
 	"lockstep/lessons"
 	"lockstep/server/real/realtest"
 )
@@ -75,9 +74,6 @@ func TestEverySceneAndControl(t *testing.T) {
 		}
 	}
 	for i, slug := range slugs {
-		if !testenv.InSample(i, 3) {
-			continue
-		}
 		runParallel(t, slug, func(t *testing.T) {
 			narrow, wide := smallScreens[0], smallScreens[1]
 			b := open(t, f.address+"en/lesson/"+slug, wide)

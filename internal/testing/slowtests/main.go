@@ -97,7 +97,7 @@ func run(r *report, tags string, flags []string) error {
 func affectedSince(base string, files []testFile) []testFile {
 	changed, err := changedSince(base)
 	if err != nil {
-		fmt.Fprintf(os.Stderr, "Running every test, because Git cannot compare the checkout with %s: %v\n", base, err)
+		fmt.Fprintf(os.Stderr, "No test is left out, but the sweeps are still sampled. Git cannot compare the checkout with %s: %v\n", base, err)
 		return files
 	}
 	files, leftOut := selectTests(files, changed)
