@@ -187,3 +187,22 @@ func TestReleasedPlaylistsKeepTheirNotes(t *testing.T) {
 		}
 	}
 }
+
+func TestNamesOfD4955e4SelectTheirSlides(t *testing.T) {
+	course := loadCourse(t, lessons.FS, lessons.FS)
+	list, err := read(os.DirFS("../../../testdata/released/d4955e4/data/lessons"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err, warning := list[0].Check(course), list[0].Warnings(course); err != nil || warning != nil {
+		t.Errorf("error: %v; warning: %v", err, warning)
+	}
+	for _, lang := range phrase.Languages {
+		l, _ := course.Lesson(lang, "redis-cluster")
+		if !slices.ContainsFunc(l.Slides.Deck, func(s deck.Slide) bool {
+			return s.ID == "failover~code" && s.Kind == deck.Alert && strings.Contains(string(s.Whole), "WAIT")
+		}) {
+			t.Errorf("%s: failover~code is not the warning about WAIT", l.File)
+		}
+	}
+}
