@@ -2,7 +2,6 @@ package site
 
 import (
 	"log/slog"
-	"slices"
 	"sync"
 
 	"lockstep/server/internal/course/deck"
@@ -68,7 +67,8 @@ func (c *roomContent) lessonTopic(lang string, l *lesson.Lesson) room.Topic {
 	for _, b := range l.Blocks {
 		before := len(topic.Scenes)
 		base := room.Question{Scene: lastUnfolded}
-		if b.Folded {
+		startsTicked := !b.Folded || deck.KeepsTick(l.Slides.Deck, b.ID)
+		if !startsTicked {
 			base.Scene = max(before-1, 0)
 		}
 		switch x := b.Part.(type) {
@@ -82,7 +82,6 @@ func (c *roomContent) lessonTopic(lang string, l *lesson.Lesson) room.Topic {
 		case *lesson.Predict:
 			base = room.Question{Predict: true, Scene: indexes[x.Scene], At: x.At}
 		}
-		startsTicked := !b.Folded || slices.ContainsFunc(l.Slides.Deck, func(s deck.Slide) bool { return s.ID == b.ID && !s.Folded })
 		if len(topic.Scenes) > before && startsTicked {
 			lastUnfolded = len(topic.Scenes) - 1
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/server/internal/course/deck"
 	"lockstep/server/lesson"
 	"lockstep/server/room"
 )
@@ -40,7 +41,11 @@ func blockID(l *lesson.Lesson, q *room.Question) string {
 	return id
 }
 
-// questionFolded reports whether a question is in a "Going deeper" section of l, which may be nil.
+// questionFolded reports whether a question starts unticked, because it is in a "Going deeper"
+// section of l, which may be nil.
 func questionFolded(l *lesson.Lesson, q *room.Question) bool {
-	return l != nil && slices.ContainsFunc(l.Blocks, func(b lesson.Block) bool { return b.Folded && b.ID == blockID(l, q) })
+	if l == nil || deck.KeepsTick(l.Slides.Deck, blockID(l, q)) {
+		return false
+	}
+	return slices.ContainsFunc(l.Blocks, func(b lesson.Block) bool { return b.Folded && b.ID == blockID(l, q) })
 }

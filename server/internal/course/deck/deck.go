@@ -60,6 +60,8 @@ type Slide struct {
 	Place        string
 	Section      Section
 	QuizSections []Section // of each of the Quizzes
+
+	keptTicks []string // of its lesson; see [KeepsTick]
 }
 
 // Omissions lists the lines at which a lesson has something that no slide shows.

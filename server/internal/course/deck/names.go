@@ -44,13 +44,15 @@ var releasedPlaces = sync.OnceValue(func() map[string][]string {
 	return lessons
 })
 
-// foldedSinceRelease lists, by lesson, the released slides that have moved into a "Going deeper" section.
-// Rooms and talks store only their differences from the default choice, so these slides stay in it.
+// foldedSinceRelease lists, by lesson, the released slides and quizzes that have moved into a "Going deeper"
+// section. Rooms and talks store only their differences from the default choice, so these stay in it.
 var foldedSinceRelease = map[string][]string{
 	"the-watchdog":           {"dies+2"},
 	"one-node-is-not-enough": {"narrowed+1", "quick-restart"},
 	"when-redlock-breaks":    {"two-jumps"},
 	"fencing":                {"separate-incr", "separate-incr+1", "separate-incr+2", "forgets+2"},
+	"check-up":               {"review-votes", "five-steps", "review-validity"},
+	"run-once":               {"too-early+1"},
 }
 
 // movedSinceRelease maps, by lesson, the place of a slide that has moved to the place that it was released with.
@@ -92,7 +94,13 @@ func KeepReleasedNames(slug string, slides []Slide) {
 		place := cmp.Or(movedSinceRelease[slug][s.Place], s.Place)
 		slides[i].ID, slides[i].Place = cmp.Or(names[place], place), place
 		slides[i].Folded = s.Folded && !slices.Contains(foldedSinceRelease[slug], slides[i].ID)
+		slides[i].keptTicks = foldedSinceRelease[slug]
 	}
+}
+
+// KeepsTick reports whether a folded figure or quiz of the slides' lesson still starts ticked.
+func KeepsTick(slides []Slide, id string) bool {
+	return len(slides) > 0 && slices.Contains(slides[0].keptTicks, id)
 }
 
 // Section holds the anchors of the headings that something is under, by level.

@@ -36,7 +36,7 @@ func rowsOf(l *lesson.Lesson) (rows []row) {
 			rows = append(rows, row{id: q.ID, place: q.ID, section: sections[q.Scene.ID], extra: b.Folded, figure: q.Scene.ID})
 		case *lesson.Quiz:
 			if q.Kind != lesson.QuizNumber || len(q.Near) > 0 { // otherwise it has no poll
-				rows = append(rows, row{id: q.ID, place: q.ID, section: sections[q.ID], extra: b.Folded})
+				rows = append(rows, row{id: q.ID, place: q.ID, section: sections[q.ID], extra: b.Folded && !deck.KeepsTick(l.Slides.Deck, q.ID)})
 			}
 		}
 	}
