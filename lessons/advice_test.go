@@ -52,7 +52,7 @@ func TestAdviceIsInEveryLanguage(t *testing.T) {
 		{"one-node-is-not-enough", "the rule is a minimum, and needs retries", ttlRule},
 		{"using-a-library", "its sample retries, and takes the rule's TTL", "`withLock` (retries|mencuba semula|会重试).*`ttl`.*#down-after"},
 		{"using-a-library", "its exercise's renewal interval follows from the TTL", "(?s)\\{#lost-lock\\}.*`refreshInterval`[^\n]*TTL.*\\{#signal\\}"},
-		{"fencing", "the released exercise is one link from its former place", `\(#write-fencing\).*\n\n.*exercise\nid: write-database-token`},
+		{"fencing", "the released exercise is one link from its former place", `\(#write-fencing\).*\n\n:::\n\n.*exercise\nid: write-database-token`},
 		{"fencing", "the long job's anchor leads to the program", `id="long-job".*before-you-ship#job`},
 		{"redisson", "a setting applies the rule", "`lockWatchdogTimeout`.*#down-after.*`leaseTime`"},
 		{"redisson", "Sentinel has its own call", `useSentinelServers`},

@@ -76,3 +76,25 @@ for (const [name, sketch, work, want] of [
     async function calculate() { ${work}; console.log("calculated"); }
     ${sketch.replace("new Redis()", "new Redis(process.env.REDIS_URL)")}`), want));
 }
+
+const shutdown = sketchesOf("run-once").find((code) => code.includes("SIGTERM"));
+const terminate = `process.kill(process.pid, "SIGTERM"); await until(() => stop.signal.aborted)`;
+
+for (const [name, before, work, want] of [
+  ["saves every page and releases", "", "", /^saved 1, locked: 1\nsaved 2, locked: 1\nkeys: 0\nexit 0/],
+  ["releases after the write that SIGTERM interrupts", "", terminate, /^saved 1, locked: 1\nAbortError, keys: 0\nexit 1/],
+  ["leaves its key to expire if Redis is gone", "", `client.destroy(); ${terminate}`, /^saved 1, locked: 1\nAbortError, keys: 1\nexit 1/],
+  ["saves nothing without Redis", "client.destroy();", "", /^Error, keys: 0\nexit 1/],
+]) {
+  test(`the job with a SIGTERM handler ${name}`, () => assert.match(run(`
+    import { release } from "./shared/release.mjs";
+    import { tryLock } from "./shared/try-lock.mjs";
+    const client = await admin.duplicate().connect(), pages = [1, 2];
+    process.on("uncaughtException", async (err) => {
+      console.log(err.name + ", keys:", await admin.dbSize());
+      process.exit(1);
+    });
+    async function save(page) { ${work}; console.log("saved " + page + ", locked:", await admin.dbSize()); }
+    ${before}
+    ${shutdown}`), want));
+}
