@@ -70,6 +70,13 @@ func TestAdviceIsInEveryLanguage(t *testing.T) {
 		{"talk-distributed-locks", "a long TTL is for a watchdog with replicas", `(replicas.*watchdog|replika.*pengawas|从节点.*看门狗).*\{#failover-ttl\}`},
 		{"talk-distributed-locks", "the panel is small on a projector", `(?s)\{#your-lock\}.*(zoom in|zum masuk|放大)`},
 		{"pages/cheat-sheet", "Redisson has two pitfalls", `- \[ \] .*redisson#lease-time.*redisson#interrupted`},
+		{"check-up", "a correct renewal retries", `id: review-renewal\n(.+\n)+.*catch \{ retrySoon`},
+		{"check-up", "a timer aborts at the deadline", `(?s)setTimeout.*id: write-module`},
+		{"check-up", "the shop's work takes 12 s", `id: three-in-a-shop\n(.+\n)+ask: .* 12 .*\n(.+\n)+after: .* 12 `},
+		{"locks-and-idempotency", "the challenge's lock has no fencing tokens", `id: paid-once\n(.+\n)+ask: .*(no fencing|tidak mengeluarkan|不发放)`},
+		{"one-node-is-not-enough", "the challenge's rival gives up", `id: sell-twice\n(.+\n)+ask: .*(gives up|berhenti|放弃)`},
+		{"when-redlock-breaks", "the holder checks its deadline", `id: two-holders\n(.+\n)+ask: .*(deadline|masa luput|到期)`},
+		{"when-redlock-breaks", "the fenced holder checks its deadline", `id: with-fencing\n(.+\n)+ask: .*(deadline|masa luput|到期)`},
 	} {
 		for _, lang := range phrase.Languages {
 			text, err := lessons.FS.ReadFile(tt.file + "." + lang + ".md")

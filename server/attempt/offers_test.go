@@ -81,6 +81,29 @@ func TestCardsWinOrLoseAsTheirTextSays(t *testing.T) {
 	}
 }
 
+// The course recommends idempotency keys, so a card that loses with one must say which key it sends.
+func TestIdempotencyCardsNameTheirKey(t *testing.T) {
+	l := newLearner(t)
+	var got []string
+	for _, x := range l.lessonChallenges() {
+		for i, card := range x.Cards {
+			if slices.ContainsFunc(card.Run.Params, func(p run.Param) bool { return p.Value == "idempotency-key" }) {
+				got = append(got, fmt.Sprintf("%s %d: %s, %s: %t", x.ID, i+1, card.Name, card.Text, l.wins(x, &card.Run)))
+			}
+		}
+	}
+	want := []string{
+		"paid-once 1: Random key, Idempotency key: one per client: false",
+		"paid-once 4: Invoice key, Idempotency key: charge:42: true",
+		"buy-the-right-thing 3: Random key, Idempotency key: one per client: false",
+		"charge-once 3: Random key, Idempotency key: one per client: false",
+		"last-word 2: Idempotency key, One key for each order: false",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // taps returns the moves that the picture offers at a time of run r.
 func (l *learner) taps(x *lesson.Challenge, r *run.Run, at trace.Time) []moves.Move {
 	taps := moves.Taps(coursetest.Phrases(l, "en"), x, r, l.play(r), at)

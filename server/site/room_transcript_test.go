@@ -105,6 +105,25 @@ func TestTranscripts(t *testing.T) {
 	}
 }
 
+func TestRoomsVisitWhatWasFoldedSinceItsRelease(t *testing.T) {
+	s := newCourseRooms(t)
+	for slug, visits := range map[string]map[string]bool{
+		"check-up": {
+			"check-up/review-votes": true, "check-up/five-steps": true, "check-up/review-validity": true, "check-up/six": false,
+			"check-up/failover-ttl": true, "check-up/token-source": true, "check-up/payment-key": true,
+		},
+		"fencing": {"your-turn~text": false}, // only a remark for returning readers
+	} {
+		code, key := s.open(url.Values{"lesson": {slug}})
+		rows, _ := outlineIn(t, readBody(t, s.do("GET", "/en/room/"+code+"/drive", nil, key)))
+		for name, want := range visits {
+			if _, folded := rows[name]["data-folded"]; rows[name] == nil || folded == want {
+				t.Errorf("the row %s is %v, want it ticked: %t", name, rows[name], want)
+			}
+		}
+	}
+}
+
 func TestAPollsCodeIsHighlighted(t *testing.T) {
 	c := newCourseRooms(t).site.config
 	content := &roomContent{course: c.Course, library: c.Library, phrases: c.Phrases, log: c.Log}
