@@ -38,8 +38,10 @@ var formerAnchors = map[string]map[string][]string{
 		"3-write-the-lesson":  {"4-write-the-lesson"},
 		"4-check-and-publish": {"5-check-and-publish"},
 	},
-	"check":   {"the-check-command": {"checking-a-lock"}},
-	"hosting": {"server-reference": {"hosting"}},
+	"check":       {"the-check-command": {"checking-a-lock"}},
+	"hosting":     {"server-reference": {"hosting"}},
+	"performance": {"performance": {"course-search"}},
+	"lessons":     {"editing-a-published-lesson": {"feedback"}},
 	"teach-a-class": {
 		"start":            {"1-start-a-server"},
 		"give-the-talk":    {"3-open-a-room", "4-present-the-lesson", "4-present-the-overview", "6-continue-with-redlock"},
