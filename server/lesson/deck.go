@@ -114,7 +114,7 @@ func (b *deckBuilder) addBlocks(parent ast.Node, s slideSection) {
 func (b *deckBuilder) addPart(s *slideSection, n *blockNode) {
 	switch part := n.part.(type) {
 	case *Code:
-		b.addCode(s, deck.Sample, part.Samples[0].Lines)
+		b.addCode(s, deck.Sample, part.slideSample().Lines)
 	case *Note:
 		s.prose = append(s.prose, passage{kind: deck.Alert, html: b.html(n)})
 	case *deck.DemoBlock:

@@ -137,3 +137,13 @@ func TestHeadingsWithoutASlideAreListed(t *testing.T) {
 		t.Errorf("omitted headings at lines %v, want 3 and 9", got)
 	}
 }
+
+func TestChineseSlidesShowJava(t *testing.T) {
+	text := frontMatter + "## Code {#code}\n\n" + fence("code", "js: s.js", "java: S.java")
+	c := load(t, map[string]string{"x.en.md": text, "x.zh.md": text, "code/s.js": "let inScript;", "code/S.java": "int inJava;"})
+	for lang, want := range map[string]string{"en": "inScript", "zh": "inJava"} {
+		if l, _ := c.Lesson(lang, "x"); !strings.Contains(fmt.Sprint(l.Slides.Deck), want) {
+			t.Errorf("%s: the slides lack %s: %v", lang, want, l.Slides.Deck)
+		}
+	}
+}

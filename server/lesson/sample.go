@@ -50,7 +50,8 @@ func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 	x := &Code{Title: c.phrases.Say("lesson.code"), lesson: c.lesson, localizer: localizer{c.phrases}}
 	js, golang, java := &Sample{Lang: "js", Name: "JavaScript"}, &Sample{Lang: "go", Name: "Go"}, &Sample{Lang: "java", Name: "Java"}
 	tabs := []*Sample{js, golang, java}
-	if c.lesson.Lang == "zh" { // most backend developers in China write Java
+	// A lesson's text and exercises are about its JavaScript.
+	if prefersJava(c.lesson.Lang) && (c.lesson.Talk != nil || c.lesson.Page() == shipPage) {
 		tabs = []*Sample{java, js, golang}
 	}
 	var parts, excerpt []string
@@ -109,6 +110,19 @@ func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 		structure += " " + limit.ID
 	}
 	return &blockNode{id: x.ID, part: x, html: codeHTML, structure: structure}, nil
+}
+
+// prefersJava reports whether most backend developers who read a language write Java.
+func prefersJava(lang string) bool { return lang == "zh" }
+
+// slideSample returns the sample for a slide, which has no tabs.
+func (x *Code) slideSample() Sample {
+	for _, s := range x.Samples {
+		if s.Lang == "java" && prefersJava(x.lesson.Lang) {
+			return s
+		}
+	}
+	return x.Samples[0]
 }
 
 // partNames returns a reader for one name or a list of names.

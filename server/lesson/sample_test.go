@@ -35,17 +35,24 @@ func TestASampleWithAnIDKeepsTheOthersAnchors(t *testing.T) {
 	}
 }
 
-func TestChineseSamplesOpenOnJava(t *testing.T) {
+func TestTheLanguageThatASampleOpensIn(t *testing.T) {
 	text := frontMatter + fence("code", "js: s.js", "java: S.java", "part: [open, body]")
+	talk := strings.Replace(text, "---\n", "---\ntalk: {id: week-3, minutes: 45}\n", 1)
 	course := load(t, map[string]string{
 		"x.en.md": text, "x.zh.md": text,
+		"talk.en.md": talk, "talk.zh.md": talk,
+		"pages/before-you-ship.en.md": text, "pages/before-you-ship.zh.md": text,
 		"code/s.js":   "// part open\nlet a;\n// end\n// part body\n  let b;\n// end\n",
 		"code/S.java": "// part open\nclass S {\n// end\n// part body\n  int b;\n// end\n}\n",
 	})
-	for lang, first := range map[string]string{"en": "js", "zh": "java"} {
-		l, _ := course.Lesson(lang, "x")
+	for page, first := range map[string]string{
+		"en/x": "js", "en/talk": "js", "en/pages-before-you-ship": "js",
+		"zh/x": "js", "zh/talk": "java", "zh/pages-before-you-ship": "java",
+	} {
+		lang, slug, _ := strings.Cut(page, "/")
+		l, _ := course.Lesson(lang, slug)
 		if !strings.Contains(string(l.Body), `data-arg="`+first+`" aria-pressed="true"`) {
-			t.Errorf("%s does not open on %s:\n%s", lang, first, l.Body)
+			t.Errorf("%s does not open on %s:\n%s", page, first, l.Body)
 		}
 		if !strings.Contains(string(l.Body), "\n  <span class=\"k\">int</span>") {
 			t.Errorf("%s: the Java part lost its indentation:\n%s", lang, l.Body)
