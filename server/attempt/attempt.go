@@ -8,7 +8,9 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/playground/movecount"
 	"lockstep/server/lesson"
+	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -34,6 +36,7 @@ func Find(course *lesson.Course, lang, name string) (*lesson.Challenge, bool) {
 // even if it meets the goal. If the challenge has a NextHolder, a pass is provisional until package
 // handover has graded a second run.
 func Judge(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event) wire.Attempt {
+	r = movecount.Counted(r, because.Pointers(events))
 	if b := x.Breach(r); b != nil {
 		return wire.Attempt{Judge: words.Unbroken(breachText(c, x, b, r.Interventions()))}
 	}
@@ -43,6 +46,9 @@ func Judge(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Eve
 	// A run that stops early violates no rule, without having repaired anything.
 	if outcome := events[len(events)-1].Verdict; x.Kind == lesson.ChallengeRepair && (outcome == trace.VerdictIncomplete || outcome == trace.VerdictError) {
 		return wire.Attempt{Judge: c.Say("challenge.undecided")}
+	}
+	if command := needlessFlush(x, r); command != "" {
+		return wire.Attempt{Judge: c.Say("challenge.flush", "command", command)}
 	}
 	return wire.Attempt{Met: true, Judge: c.Say("challenge.met")}
 }

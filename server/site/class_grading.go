@@ -79,7 +79,7 @@ func (g *attemptGrader) grade(ctx context.Context, lang string, task *gradebook.
 	if err != nil {
 		return graded, badRequest
 	}
-	if task.Challenge.Breach(linked) != nil {
+	if b := task.Challenge.Breach(linked); b != nil && b.Of != lesson.BreachMost { // only the trace shows which actions count
 		return graded, nil
 	}
 	played, err := g.runs.Trace(ctx, request.Link)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/playground/movecount"
 	"lockstep/internal/playground/tap"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -126,16 +127,24 @@ func (r *challengeRules) allows(v run.Verb) bool {
 	return !r.active() || slices.Contains(r.current().taps.Allow, v)
 }
 
+// moves returns the current branch's run, which may not be shown yet, with only the actions that count.
+func (r *challengeRules) moves() *run.Run {
+	return movecount.Counted(r.history.current().Run, r.playback.shown.events)
+}
+
 // atLimit reports whether the challenge's actions are used up at the displayed time.
 func (r *challengeRules) atLimit() bool {
+	p := r.current()
+	if p == nil || p.Most == 0 {
+		return false
+	}
 	count := 0 // later actions stay on the old branch and do not count
-	for _, a := range r.history.current().Run.Actions {
-		if a.At <= r.playback.now()+1 && !a.ReadOnly() {
+	for _, a := range r.moves().Actions {
+		if a.At <= r.playback.now()+1 {
 			count++
 		}
 	}
-	p := r.current()
-	return p != nil && p.Most > 0 && count >= p.Most
+	return count >= p.Most
 }
 
 // check returns the reason that the challenge rejects a at the displayed time, or nil.

@@ -108,7 +108,7 @@ func (m *challengeMoves) tap(name string) {
 		m.editor.showError(err)
 		return
 	}
-	last := l.puzzle.attemptedIn(m.history.current().Run)
+	last := l.puzzle.attemptedIn(m.rules.moves())
 	m.result.recordAttempt(at, last)
 	if !last { // show the fault, and wait for the next
 		at++

@@ -98,7 +98,7 @@ func (c *challengePanel) draw() {
 	}
 	c.view.SetAttr(Whole, "data-challenge", l.puzzle.Name)
 	c.view.SetAttr(Whole, "data-moment", strconv.Itoa(now.moment))
-	c.view.SetAttr(Whole, "data-moves", strconv.Itoa(l.run.Interventions()))
+	c.view.SetAttr(Whole, "data-moves", strconv.Itoa(len(l.moves().Actions)))
 	params := ""
 	for _, p := range l.run.Params {
 		params += p.Name + "=" + p.Value + "\n"

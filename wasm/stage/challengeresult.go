@@ -29,7 +29,7 @@ type challengeResult struct {
 	// The attempt to play once it is graded.
 	link    string
 	from    trace.Time
-	always  bool // if false, it plays only if it wins
+	always  bool // if false, it plays only if it wins or is over
 	skipped bool // it opens at its answer instead of playing
 	inPlace bool // the same, but only if it misses
 
@@ -41,7 +41,7 @@ type challengeResult struct {
 func (r *challengeResult) recordAttempt(from trace.Time, always bool) {
 	if p, b := r.rules.current(), r.history.current(); p != nil {
 		r.reproduced = r.reproduced || p.isSolution(b.Run)
-		r.playWhenGraded(from, always || p.exhausted(b.Run))
+		r.playWhenGraded(from, always)
 	}
 }
 
@@ -58,13 +58,16 @@ func (r *challengeResult) cancel() { r.link = "" }
 
 // attempted reports whether the learner has finished moving in a challenge's run.
 func (l *loadedRun) attempted() bool {
-	return l.attempt.Met || l.puzzle.attemptedIn(l.run) || l.backfired()
+	return l.attempt.Met || l.puzzle.attemptedIn(l.moves()) || l.backfired()
 }
+
+// isOver reports whether the learner can make no further move in a challenge's run.
+func (l *loadedRun) isOver() bool { return l.puzzle.exhausted(l.moves()) || l.backfired() }
 
 // backfired reports whether the learner has skipped ahead to the console command that ends the
 // solution, and has damaged the data with it. The attempt then ends, to show that damage.
 func (l *loadedRun) backfired() bool {
-	return l.answer.Class == classDamaged && endsWithWrite(l.puzzle.taps.Solution) && endsWithWrite(l.run.Actions)
+	return l.answer.Class == classDamaged && endsWithWrite(l.puzzle.taps.Solution) && endsWithWrite(l.moves().Actions)
 }
 
 // endsWithWrite reports whether the last action, apart from reads, is a console command.
@@ -87,7 +90,7 @@ func (r *challengeResult) update() {
 	if r.link != "" && (l.attempt.Met || r.dialogs.current == Whole) { // after a miss, the console stays open
 		if r.inPlace && !l.attempt.Met {
 			r.skipped = true
-		} else if r.link == l.link && (r.always || l.attempt.Met || l.backfired()) {
+		} else if r.link == l.link && (r.always || l.attempt.Met || l.isOver()) {
 			r.dialogs.close()
 			r.play(r.from)
 		}
@@ -145,7 +148,7 @@ func (r *challengeResult) draw(l *loadedRun) {
 		return
 	}
 	graded, watched := l.verdict != nil && (len(l.run.Actions) > 0 || !p.startsLike(l.run)), r.onlyWatched(l)
-	setFlag(r.view, Attempt, "data-missed", graded && !l.attempt.Met && (p.exhausted(l.run) || l.backfired()))
+	setFlag(r.view, Attempt, "data-missed", graded && !l.attempt.Met && l.isOver())
 	switch {
 	case !l.attempt.Met:
 		r.view.DropAttr(Attempt, "data-met")

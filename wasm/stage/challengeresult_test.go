@@ -2,6 +2,7 @@ package stage
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"lockstep/sim/run"
@@ -69,6 +70,28 @@ func TestHarmfulCommandEndsTheAttempt(t *testing.T) {
 		r.settle()
 		if got := r.view.attr[Whole]["data-phase"]; got != want {
 			t.Errorf("after %s, the phase is %s, want %s", line, got, want)
+		}
+	}
+}
+
+func TestCommandThatChangesNothingCostsNoMove(t *testing.T) {
+	r := newChallengeHarness(t, "command")
+	r.goal = func([]trace.Event) bool { return false }
+	r.seek(faultTime)
+	r.s.console.open("n1")
+	for _, step := range []struct{ line, moves, reply string }{
+		{"DEL missing", "0", "(integer) 0"},
+		{"SET k v", "1", "OK"},
+		{"DEL k", "1", r.v.Phrases().Say("card.again")},
+	} {
+		r.s.Submit("console", []Field{{Name: "line", Value: step.line}})
+		r.settle()
+		moves, reply := r.view.attr[Whole]["data-moves"], r.s.console.entries[len(r.s.console.entries)-1].reply
+		if moves != step.moves || !strings.Contains(reply, step.reply) {
+			t.Errorf("%s: %s moves and the reply %q, want %s and %q", step.line, moves, reply, step.moves, step.reply)
+		}
+		if note := r.view.text[ConsoleWait]; (note != "") != (step.moves == "0") {
+			t.Errorf("%s: the note is %q", step.line, note)
 		}
 	}
 }

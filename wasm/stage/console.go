@@ -1,6 +1,8 @@
 package stage
 
 import (
+	"slices"
+
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
@@ -42,6 +44,7 @@ func (c *console) open(node string) {
 	c.node = node
 	c.view.SetText(ConsoleTitle, c.phrases.Say("viewer.console", "node", node))
 	c.view.SetValue(ConsoleLine, "")
+	c.view.SetText(ConsoleWait, "")
 	c.recalled = len(c.entries)
 	c.drawLog()
 	c.view.Focus(ConsoleLine)
@@ -70,6 +73,7 @@ func (c *console) submit(line string) {
 		c.editor.showNewBranch(&transition{at: c.pendingAt, happened: -1})
 	}
 	c.view.SetValue(ConsoleLine, "")
+	c.view.SetText(ConsoleWait, "")
 	c.drawLog()
 }
 
@@ -97,7 +101,16 @@ func (c *console) update() {
 	}
 	if l := c.playback.shown; c.pending != nil && l.link == c.pendingLink && l.player.LoadedThrough(c.pendingAt) {
 		c.setReply(c.replyIn(l))
+		if l.endsWithFreeWrite() {
+			c.view.SetText(ConsoleWait, c.phrases.Say("viewer.challenge.free"))
+		}
 	}
+}
+
+// endsWithFreeWrite reports whether the last action is a write that a challenge did not count.
+func (l *loadedRun) endsWithFreeWrite() bool {
+	last := l.run.Actions[len(l.run.Actions)-1]
+	return l.puzzle != nil && !last.ReadOnly() && !slices.ContainsFunc(l.moves().Actions, func(a run.Action) bool { return a.At == last.At })
 }
 
 // replyIn returns the pending command's reply in run l, or the reason that there is none.

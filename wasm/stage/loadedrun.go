@@ -3,6 +3,7 @@ package stage
 import (
 	"strconv"
 
+	"lockstep/internal/playground/movecount"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/wasm/link"
@@ -26,6 +27,7 @@ type loadedRun struct {
 	feed     *link.Feed
 	lastUsed int // runCache.useCount at the last use
 
+	counted *run.Run // caches moves
 	story   spacetime.Story
 	steps   []narratedStep   // narration cache by step; empty Text means not yet narrated
 	verdict *wire.Outcome    // nil until the server sends it
@@ -46,7 +48,15 @@ func (l *loadedRun) add(events []trace.Event, complete bool) {
 		l.events = append(l.events, &events[i])
 	}
 	l.player.Add(events, complete)
-	l.complete = complete
+	l.complete, l.counted = complete, nil
+}
+
+// moves returns the run with only the actions that count in a challenge.
+func (l *loadedRun) moves() *run.Run {
+	if l.counted == nil {
+		l.counted = movecount.Counted(l.run, l.events)
+	}
+	return l.counted
 }
 
 // narration returns a step's narration, computing it on first use.

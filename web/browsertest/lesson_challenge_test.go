@@ -97,7 +97,7 @@ func TestConsoleSaysThatTheChallengeIsNotSolved(t *testing.T) {
 	b.wait(inFrame("#stage[data-mode=paused], #stage[data-mode=ended]"))
 	b.pressInFrame(offeredTap("node:n1"))
 	eval[bool](b, `window.attempts = 0, addEventListener("lockstep-attempt", () => attempts++), true`)
-	// The mistyped command does not use up one of the two actions.
+	// The first two commands change nothing. The last one does damage, which ends the attempt.
 	for i, line := range []string{"DELEX lock:invoice-42 token", "DEL other", "DEL lock:invoice-42"} {
 		b.waitInFrame("[name=line]")
 		if eval[bool](b, inFrame(".console-grade")+".checkVisibility()") {

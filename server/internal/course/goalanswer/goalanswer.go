@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockstep/internal/faultanswer"
+	"lockstep/internal/playground/movecount"
 	"lockstep/server/internal/course/goaltext"
 	"lockstep/server/internal/course/handover"
 	"lockstep/server/lesson"
@@ -38,7 +39,7 @@ func Of(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event,
 		a.Headline, a.Reason = verdict.Join(c, c.Say("challenge.won."+x.Kind), a.Headline), "" // the author gives the reason
 		return unbroken(a)
 	}
-	if met || x.Breach(r) != nil {
+	if met || breaksRules(x, r, events) {
 		return Refused(c, grade, a.Seq)
 	}
 	if reason := sliderReason(c, x, events); reason != "" {
@@ -60,12 +61,16 @@ func Of(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event,
 // HasReason reports whether the answer to r, which does not solve x, says why. Otherwise it only
 // repeats the goal.
 func HasReason(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event) bool {
-	if x.Goal.Met(events) || x.Breach(r) != nil || sliderReason(c, x, events) != "" {
+	if x.Goal.Met(events) || breaksRules(x, r, events) || sliderReason(c, x, events) != "" {
 		return true
 	}
 	pointers := because.Pointers(events)
 	general := faultanswer.OrVerdict(c, pointers, verdict.Judge(c, pointers))
 	return explainsMiss(x, general, decidedAt(x.Goal, events, false))
+}
+
+func breaksRules(x *lesson.Challenge, r *run.Run, events []trace.Event) bool {
+	return x.Breach(movecount.Counted(r, because.Pointers(events))) != nil
 }
 
 // sliderReason returns the numbers that a learner needs to choose the next setting of x's sliders, or "".
