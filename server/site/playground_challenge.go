@@ -69,9 +69,7 @@ func (b *stageBuilder) challengeView(ctx context.Context, v *view, spec *stageSp
 		if err != nil {
 			return nil, err
 		}
-		if next := slices.Index(all, challenge) + 1; next < len(all) {
-			p.Next, p.NextOnPage = all[next], i+1 < len(onPage)
-		}
+		p.Next, p.NextOnPage = challengeAfter(spec.lesson, challenge), i+1 < len(onPage)
 		if p.Hidden = challenge != spec.challenge; !p.Hidden {
 			x.puzzleView = p
 		}
@@ -97,6 +95,19 @@ func challengesOf(l *lesson.Lesson) (all []*lesson.Challenge) {
 		}
 	}
 	return all
+}
+
+// challengeAfter returns the challenge that a win of x leads to, or nil. Outside the rounds, which
+// have no folds on their page, only a folded challenge leads to a folded one.
+func challengeAfter(l *lesson.Lesson, x *lesson.Challenge) *lesson.Challenge {
+	at := slices.IndexFunc(l.Blocks, func(b lesson.Block) bool { return b.ID == x.ID })
+	entersFolds := l.IsRounds || l.Blocks[at].Folded
+	for _, b := range l.Blocks[at+1:] {
+		if next, ok := b.Part.(*lesson.Challenge); ok && (entersFolds || !b.Folded) {
+			return next
+		}
+	}
+	return nil
 }
 
 // describeChallenge gives a stage page the title and the parameters of its challenge.
