@@ -37,6 +37,7 @@ course.way: "Your choices so far"
 course.copied: "Copied."
 course.select: "Code selected. Press Ctrl+C or ⌘C to copy it."
 course.challenge.done: "Challenge solved."
+course.exercise.done: "Exercise passed."
 course.unkept: "Browser storage is full or disabled. Your answers will be lost when you leave this page."
 
 # The list of lessons.

@@ -36,6 +36,7 @@ course.way: "Pilihan anda setakat ini"
 course.copied: "Telah disalin."
 course.select: "Kod dipilih. Tekan Ctrl+C atau ⌘C untuk menyalin."
 course.challenge.done: "Cabaran selesai."
+course.exercise.done: "Latihan lulus."
 course.unkept: "Storan pelayar penuh atau dimatikan. Jawapan anda akan hilang apabila anda meninggalkan halaman ini."
 
 site.continue: "Teruskan: pelajaran {n}, {title}"

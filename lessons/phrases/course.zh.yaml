@@ -36,6 +36,7 @@ course.way: "到目前为止的选择"
 course.copied: "已复制。"
 course.select: "代码已选中，按 Ctrl+C 或 ⌘C 复制。"
 course.challenge.done: "挑战成功。"
+course.exercise.done: "练习已通过。"
 course.unkept: "浏览器存储已满或被禁用，离开本页后答案将丢失。"
 
 site.continue: "继续：第 {n} 课，{title}"

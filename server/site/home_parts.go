@@ -33,6 +33,12 @@ func (v *view) PartLength(p coursePart) string {
 // after the first.
 func (p coursePart) IsElective() bool { return p.Number != "" && p.ID != lesson.LocksPart }
 
+// ElectivesFollow reports whether the part after the page's lesson is an elective one.
+func (v *view) ElectivesFollow() bool {
+	next := v.NextLesson()
+	return next != nil && v.part(next.Part).IsElective()
+}
+
 // countExercises returns the number of a lesson's code exercises outside its folds.
 func countExercises(l *lesson.Lesson) (n int) {
 	for _, b := range l.Blocks {

@@ -20,6 +20,7 @@ type lessonEntry struct {
 	Minutes, Exercises   int
 	Lang                 string // the lesson's language, if it differs from the page's
 	Here                 bool
+	HasQuestions         bool // outside its folds
 	Custom               bool // not built in
 }
 
@@ -29,13 +30,17 @@ func lessonEntries(course *lesson.Course, say phrase.Catalog, lang, currentSlug 
 	for i, l := range course.Lessons(lang) {
 		e := lessonEntry{Slug: l.Slug, Title: l.Title, Summary: l.Summary, Number: strconv.Itoa(i + 1), Minutes: l.Minutes(), Here: l.Slug == currentSlug, Custom: l.Custom}
 		e.Part, e.PartTitle = l.Part, partTitle(say, l)
-		e.Exercises = countExercises(l)
+		e.Exercises, e.HasQuestions = countExercises(l), slices.ContainsFunc(l.Blocks, isMainQuestion)
 		if l.TextLang != lang {
 			e.Lang = l.TextLang
 		}
 		list = append(list, e)
 	}
 	return list
+}
+
+func isMainQuestion(b lesson.Block) bool {
+	return !b.Folded && (b.Kind == "quiz" || b.Kind == "predict")
 }
 
 // coursePart is a group of lessons with its own score and completion record.

@@ -2,6 +2,7 @@ package site
 
 import (
 	"net/http"
+	"slices"
 
 	"lockstep/server/lesson"
 	"lockstep/web/phrase"
@@ -9,6 +10,16 @@ import (
 
 // shipPage is the address of "Before you ship" below /LANG/.
 const shipPage = "before-you-ship"
+
+// CompleteJob returns the relative URL of the complete job, or "" if the course lacks it.
+func (v *view) CompleteJob() string {
+	const anchor = "job"
+	l := v.course.Reference(v.Lang, shipPage)
+	if l == nil || !slices.ContainsFunc(l.Headings, func(h lesson.Heading) bool { return h.ID == anchor }) {
+		return ""
+	}
+	return v.Root + v.Lang + "/" + shipPage + "#" + anchor
+}
 
 // registerReferences routes the reference pages that the course has.
 func (lp *lessonPages) registerReferences(mux *http.ServeMux) error {

@@ -43,6 +43,9 @@ func TestCourseParts(t *testing.T) {
 		{"/en/lesson/two", `slug&#34;:&#34;(\w+)`, "one,between,two"},
 		{"/en/lesson/shards", `slug&#34;:&#34;(\w+)|topic&#34;:&#34;([^&]+)`, "cron,T › Why,shards,T › Why"},
 		{"/en/lesson/two", `rel="next" href="(\w+)"`, "cron"},
+		{"/en/lesson/two", `data-finished="([^"]+)|(before-you-ship)`, "You have finished Part 1: Distributed locks."},
+		{"/en/lesson/lab", `data-finished="([^"]+)|(are independent)`, "You have finished “Week <3>”."},
+		{"/en/", `(before-you-ship)`, ""},
 		{"/en/progress/completion", slug, "one,between,two"},
 		{"/en/progress/completion?part=production", slug, "cron,shards"},
 		{"/en/progress/completion?part=Week+%3C3%3E", slug, "lab"},
@@ -60,5 +63,18 @@ func TestCourseParts(t *testing.T) {
 	}
 	if w := get(s, "/en/progress/completion?part=unknown"); w.Code != http.StatusNotFound {
 		t.Errorf("an unknown part has status %d", w.Code)
+	}
+}
+
+func TestAnOpenChallengeLeadsOnlyToAnOpenOne(t *testing.T) {
+	l := &lesson.Lesson{}
+	for _, id := range strings.Fields("open1 fold1 fold2 open2 fold3") {
+		l.Blocks = append(l.Blocks, lesson.Block{ID: id, Folded: strings.HasPrefix(id, "fold"), Part: &lesson.Challenge{ID: id}})
+	}
+	all := challengesOf(l)
+	for i, want := range []*lesson.Challenge{all[3], all[2], all[3], nil, nil} {
+		if got := challengeAfter(l, all[i]); got != want {
+			t.Errorf("%s leads to %v, want %v", all[i].ID, got, want)
+		}
 	}
 }

@@ -40,11 +40,21 @@ type progressView struct {
 // lessonProgress lists a lesson's browser storage keys, one per line.
 type lessonProgress struct {
 	*lesson.Lesson
-	Number      int
-	AnswerKeys  string
-	RetiredKeys string // questions that count only if they were answered
-	TaskKeys    string // challenges and exercises
-	RoundKeys   string // for the rounds, each line has the keys of one round, separated by tabs
+	Number    int
+	Answers   progressKeys
+	Tasks     progressKeys // challenges and exercises
+	RoundKeys string       // for the rounds, each line has the keys of one round, separated by tabs
+}
+
+// progressKeys are the keys behind one count. The optional ones count only once they are set.
+type progressKeys struct{ Main, Optional string }
+
+func (k *progressKeys) add(key string, optional bool) {
+	if optional {
+		k.Optional += key + "\n"
+	} else {
+		k.Main += key + "\n"
+	}
 }
 
 func (pp *progressPages) register(mux *http.ServeMux) error {
@@ -97,16 +107,15 @@ func (pp *progressPages) view(lang string, say phrase.Catalog) *progressView {
 
 func newLessonProgress(l *lesson.Lesson, number int) lessonProgress {
 	row, prefix := lessonProgress{Lesson: l, Number: number}, "lockstep.lesson."+l.Slug
-	for _, b := range l.Blocks {
-		switch b.Part.(type) {
+	for _, b := range slices.Concat(l.Blocks, retired.Blocks(l)) {
+		switch x := b.Part.(type) {
 		case *lesson.Predict, *lesson.Quiz:
-			row.AnswerKeys += prefix + ".answer." + b.ID + "\n"
-		case *lesson.Challenge, *lesson.Exercise:
-			row.TaskKeys += prefix + ".challenge." + b.ID + "\n"
+			row.Answers.add(prefix+".answer."+b.ID, b.Folded)
+		case *lesson.Challenge:
+			row.Tasks.add(prefix+".challenge."+b.ID, b.Folded)
+		case *lesson.Exercise:
+			row.Tasks.add(prefix+".challenge."+b.ID, b.Folded || x.Hidden)
 		}
-	}
-	for _, b := range retired.Blocks(l) {
-		row.RetiredKeys += prefix + ".answer." + b.ID + "\n"
 	}
 	return row
 }

@@ -135,7 +135,7 @@ func TestClassReportingResumes(t *testing.T) {
 	})(lockstepProgress.classes.list())`)
 	learner.navigate(root + "en/class")
 	eval[bool](learner.tab, `(localStorage["lockstep.lesson.fencing.done"] = "yes", lockstepProgress.classes.report().then(() => true))`)
-	instructor.wait(`document.querySelector('td[data-lesson="fencing"][data-complete]') !== null`)
+	instructor.wait(`document.querySelector('td[data-lesson="fencing"][data-complete]')?.textContent === "✓0/0"`)
 	learner.wait(`lockstepProgress.classes.list().filter(({ gone }) => !gone).length === 2`)
 
 	eval[bool](instructor.tab, `(form => (form.learner.selectedIndex = 1, form.querySelector("button").click(), true))(document.getElementById("class-remove"))`)

@@ -41,12 +41,23 @@ func TestMainButtonsLeadThroughTheCourse(t *testing.T) {
 			b.wait(`document.readyState === "complete"`)
 			b.waitInViewport(onward, ".ending-onward .ending-own")
 			press(onward, lessons[0])
+			lastScore := "" // the added lessons have no questions, and so no score
 			for _, slug := range lessons[1:] {
 				if b.exists("#part-score .btn-main") {
 					t.Errorf("before %s, a main button leaves the course", slug)
 				}
 				press(".lesson-next", slug)
+				if b.exists("#part-score") {
+					lastScore = slug
+				}
 			}
+			b.waitNavigation(func() { b.clickOn(".lesson-next") })
+			b.navigate(address + "lesson/" + lastScore)
+			if !b.becomesVisible("[data-score=course]") {
+				t.Error("the last score does not say that the course is finished")
+			}
+			eval[bool](b, `delete localStorage["lockstep.lesson.fencing.done"], dispatchEvent(new Event("pageshow"))`)
+			b.wait(`/1 lesson is left/.test(document.getElementById("part-score").innerText) && document.querySelector("[data-score=course]").hidden`)
 		})
 	}
 }

@@ -491,6 +491,11 @@ func testReviewReminders(t *testing.T, f *frontend) {
 		eval[bool](b, fmt.Sprintf(`(localStorage.setItem("lockstep.lesson.hands.review", (Math.floor(Date.now() / 86400000) - %d) + ".%d"), true)`, days, reviews))
 	}
 	eval[bool](b, `(localStorage.setItem("lockstep.lesson.hands.done", "yes"), true)`)
+	setCompleted(1, 0)
+	if due() {
+		t.Error("a lesson whose questions were all skipped is due")
+	}
+	eval[bool](b, `(localStorage.setItem("lockstep.lesson.hands.answer.left", "1"), delete localStorage["lockstep.lesson.hands.review"])`)
 	for _, row := range []struct {
 		days, looks int
 		want        bool

@@ -52,14 +52,17 @@ func TestLastLessonEndsWithAScore(t *testing.T) {
 	choose := func(selector string) string {
 		return `for (const { dataset } of block.querySelectorAll(".answers ` + selector + `")) block.querySelector("input[value='" + dataset.of + "']").click()`
 	}
-	b.waitForText("[data-score=lesson]", "0 / 11")
+	// An optional question counts only once it is answered.
+	const counted = `String(document.querySelectorAll(":is(.quiz, .predict):is(:not(.deeper *), [data-result])").length)`
+	b.waitForText("[data-score=lesson]", "0 / "+eval[string](b, counted))
 	b.waitForText("[data-score=unfinished] a", "Lesson 1")
 	answer("review-votes", choose("[data-right]"))
 	answer("seven", `block.querySelector("input").value = "４"`)
-	answer("px", `block.querySelector("input").value = "30,000"`) // answering this optional question raises the total
+	answer("px", `block.querySelector("input").value = "30,000"`)
 	answer("five-steps", `const list = block.querySelector(".order"); list.append(...[...list.children].sort((a, b) => a.dataset.of - b.dataset.of))`)
 	answer("etcd", choose("[data-of]:not([data-right])"))
-	b.waitForText("[data-score=lesson]", "4 / 12")
+	b.wait(`document.querySelectorAll(".quiz[data-result]").length === 5`)
+	b.waitForText("[data-score=lesson]", "4 / "+eval[string](b, counted))
 	b.wait(`[...document.querySelectorAll("[data-score=review]:not([hidden]) a")].map(a => a.getAttribute("href")).join() === "when-redlock-breaks#consensus-locks"`)
 	b.checkWidth(phone)
 	b.follow("#part-score a[href*=completion]")

@@ -31,6 +31,16 @@ export function setText(element, text) {
 }
 
 /**
+ * Shows an element's data-singular, or its data-plural with the count in place of {n}. A count of 0 hides it.
+ * @type {(element: HTMLElement, n: number, values?: Record<string, number>) => void}
+ */
+export function showCount(element, n, values = {}) {
+  const text = element.dataset[n === 1 ? "singular" : "plural"] ?? "";
+  setText(element, text.replace(/\{(\w+)\}/g, (_, name) => String(values[name] ?? n)));
+  element.hidden = n === 0;
+}
+
+/**
  * Calls the listener after any of the attributes has been written. For a figure, use watchState.
  * @type {(element: Element, attributes: string[], listener: MutationCallback, options?: MutationObserverInit) => MutationObserver}
  */

@@ -48,12 +48,14 @@
     if (kept === null) storing((storage) => storage.setItem(`${of}.review`, `${today}.0`));
     return (kept ?? `${today}.0`).split(".").map(Number);
   };
-  const isDue = (of) => {
+  const hasAnswers = (of) => storing((storage) => Object.keys(storage).some((key) => key.startsWith(`${of}.answer.`)));
+  const isDue = (of, hasQuestions) => {
+    if (hasQuestions && !hasAnswers(of)) return false; // they were all skipped
     const [day, looks] = looksAt(of) ?? [0, intervals.length];
     return today >= day + intervals[looks]; // never after the last
   };
   const own = lesson && `lockstep.lesson.${lesson}`;
-  if (own && isDue(own)) { // whoever missed one is not asked for two
+  if (own && isDue(own, main.querySelector(":is([data-block=quiz], [data-block=predict]):not(.deeper *, [data-optional])"))) { // whoever missed one is not asked for two
     const [day] = looksAt(own);
     save(`${own}.review`, `${day}.${intervals.filter((days) => today >= day + days).length}`);
   }
@@ -86,7 +88,7 @@
       const done = load(`${of}.done`) !== null;
       link.toggleAttribute("data-done", done);
       for (const word of link.querySelectorAll("[data-part=done]")) word.hidden = !done;
-      for (const word of link.querySelectorAll("[data-part=review]")) word.hidden = !isDue(of);
+      for (const word of link.querySelectorAll("[data-part=review]")) word.hidden = !isDue(of, "questions" in word.dataset);
     }
     for (const way of document.querySelectorAll("[data-continue]")) {
       way.hidden = way.dataset.continue !== last;
@@ -110,13 +112,16 @@
 
   const showSolved = () => {
     for (const block of document.querySelectorAll("[data-block=challenge], [data-block=exercise]")) {
-      if (load(`lockstep.lesson.${lesson}.challenge.${block.id}`) === null) continue;
-      const sign = make("span", { className: "sign", ariaHidden: "true" }, "=");
-      block.querySelector("[data-part=reply]").replaceChildren(make("p", {}, make("b", {}, sign, " ", say("course.challenge.done"))));
+      if (block.dataset.result || load(`lockstep.lesson.${lesson}.challenge.${block.id}`) === null) continue;
+      block.dataset.result = "right";
+      block.querySelector(".do .btn-main").classList.replace("btn-main", "btn-line");
+      const sign = make("span", { className: "sign", ariaHidden: "true" }, "✓");
+      block.querySelector("[data-part=reply]").replaceChildren(make("p", {}, make("b", {}, sign, " ", say(block.dataset.block === "exercise" ? "course.exercise.done" : "course.challenge.done"))));
     }
   };
   showSolved();
   addEventListener("storage", ({ key }) => key?.includes(".challenge.") && showSolved());
+  addEventListener("pageshow", showSolved);
 
   // ---- The same place in another language -----------------------------------------
 

@@ -23,6 +23,12 @@ const reveal = (figure, ...parts) => {
   for (const element of [figure, ...parts]) element?.scrollIntoView({ block: "nearest" });
 };
 
+/** @type {(prediction: HTMLElement, figure: HTMLElement) => void} */
+const present = (prediction, figure) => {
+  focus(prediction.querySelector("h3"));
+  for (const element of [figure, prediction]) element.scrollIntoView({ block: "nearest" });
+};
+
 /**
  * Plays on from a prediction, and shows its mark only at the step that answers it.
  * @param {HTMLElement} block
@@ -101,12 +107,17 @@ const adopt = (block, figure) => {
 
   const open = () => {
     figure.closest(".deeper")?.setAttribute("open", "");
+    focus(figure); // which passes the focus on to the question
     emit(figure, "lockstep-go-to", { at: Number(block.dataset.at), prediction: block.id });
     figure.scrollIntoView();
+    if (block.classList.contains("asked")) present(block, figure);
   };
   const openIfLinked = () => location.hash === `#${block.id}` && open();
   addEventListener("hashchange", openIfLinked);
   addEventListener("DOMContentLoaded", openIfLinked);
+  document.addEventListener("click", ({ target }) => { // following the same link again fires no hashchange
+    if (target instanceof Element && target.closest("a")?.href === location.href) setTimeout(openIfLinked);
+  });
 
   let checked = false; // on this page, as opposed to a saved answer
   figure.addEventListener("click", ({ target }) => {
@@ -142,8 +153,7 @@ for (const figure of document.querySelectorAll("figure.player")) {
       // The question pushed the picture's top off the screen, and the answer plays there.
       requestAnimationFrame(() => reveal(figure, figure.querySelector(".stage"), figure.querySelector(".guide")));
     } else if (figure.contains(focused) && !focused?.closest(".controls") && !hasState(figure, "auto")) {
-      focus(asked.querySelector("h3"));
-      for (const element of [figure, asked]) element.scrollIntoView({ block: "nearest" });
+      present(asked, figure);
     }
   });
 }

@@ -1,8 +1,9 @@
-// Scores the saved answers at the end of a part. server/site/lesson_score.go supplies the
-// right ones, and wasm/course/saved.go defines the saved form.
-import { byId, create } from "../../lib/dom.js";
+// Scores the saved answers at the end of a part, and says what is finished.
+// server/site/lesson_score.go supplies the right answers.
+import { savedAnswer } from "../../lib/answers.js";
+import { byId, create, setText, showCount } from "../../lib/dom.js";
 import { onProgress } from "../../lib/events.js";
-import { blockKey, lessonKey, readLocal } from "../../lib/saved.js";
+import { lessonKey, readLocal } from "../../lib/saved.js";
 
 /**
  * @typedef {{id: string, kind: string, optional?: boolean, editions: string[], options?: string[],
@@ -13,6 +14,11 @@ import { blockKey, lessonKey, readLocal } from "../../lib/saved.js";
 const panel = byId("part-score");
 /** @type {Lesson[]} */
 const lessons = JSON.parse(panel.dataset.lessons ?? "[]");
+const courseSlugs = panel.dataset.course?.split("/").filter(Boolean) ?? [];
+let inView = false;
+
+/** @param {string} slug */
+const isUnfinished = (slug) => !readLocal(lessonKey(slug, "done"));
 
 /** @param {string} name */
 const part = (name) => /** @type {HTMLElement} */ (panel.querySelector(`[data-score=${name}]`));
@@ -24,20 +30,40 @@ const link = (href, text) => create("a", { href, textContent: text });
  * @param {Question} question
  * @returns {boolean | undefined} Whether the saved answer is right; undefined if none applies.
  */
-function judge(lesson, { id, kind, editions, options, right }) {
-  const answer = readLocal(blockKey(`${lesson.slug}/${id}`, "answer"));
-  const edition = readLocal(blockKey(`${lesson.slug}/${id}`, "edition"));
-  if (!answer || (edition && !editions.includes(edition))) return undefined;
-  if (kind === "number") return Number(answer.normalize("NFKC").replace(/[\s,'’_]/g, "").match(/^\d+/)?.[0]) === Number(right[0]);
-  // Answers saved before the options had ids are indexes, which stand for a, b, c...
-  const chosen = /^\d+$/.test(answer) ? [...answer].map((index) => options ? "abcdefghij"[Number(index)] : index) : answer.split(" ");
-  if (options && !chosen.every((option) => options.includes(option))) return undefined;
+function judge(lesson, question) {
+  const { kind, right } = question;
+  const chosen = savedAnswer(lesson.slug, question);
+  if (!chosen) return undefined;
+  if (kind === "number") return Number(chosen[0].normalize("NFKC").replace(/[\s,'’_]/g, "").match(/^\d+/)?.[0]) === Number(right[0]);
   return chosen.length === right.length && right.every((option, i) => kind === "order" ? chosen[i] === option : chosen.includes(option));
 }
 
+/**
+ * @param {boolean} finished Whether every lesson of the part is completed.
+ * @param {{slug: string, id: string, correct?: boolean}[]} questions
+ */
+function showNews(finished, questions) {
+  const title = byId("part-score-title");
+  setText(title, title.dataset[finished ? "finished" : "unfinished"] ?? "");
+  part("news").hidden = !finished;
+  part("part").parentElement?.toggleAttribute("hidden", finished); // the news has that score
+
+  const open = questions.filter(({ correct }) => correct === undefined);
+  showCount(part("answered"), questions.length - open.length, { right: questions.filter(({ correct }) => correct).length });
+  showCount(part("open"), open.length);
+  if (open.length) part("open").setAttribute("href", `${encodeURIComponent(open[0].slug)}#${open[0].id}`);
+
+  const left = courseSlugs.filter(isUnfinished).length;
+  part("course").hidden = left > 0;
+  part("onward").hidden = left === 0;
+  if (part("left")) showCount(part("left"), left);
+}
+
 function render() {
+  if (inView && !lessons.slice(0, -1).some(({ slug }) => isUnfinished(slug))) lockstepProgress.completeLesson();
+
   const results = lessons.map((lesson) => (lesson.questions ?? [])
-    .map((question) => ({ ...question, correct: judge(lesson, question) }))
+    .map((question) => ({ ...question, slug: lesson.slug, correct: judge(lesson, question) }))
     .filter(({ optional, correct }) => !optional || correct !== undefined));
   const all = results.flat();
   /** @param {typeof all} list */
@@ -45,7 +71,8 @@ function render() {
   part("lesson").textContent = tally(results.at(-1) ?? []);
   part("part").textContent = tally(all);
 
-  const unfinished = lessons.filter((lesson) => !readLocal(lessonKey(lesson.slug, "done")));
+  const unfinished = lessons.filter(({ slug }) => isUnfinished(slug));
+  showNews(unfinished.length === 0, all);
   part("done").textContent = `${lessons.length - unfinished.length} / ${lessons.length}`;
   part("unfinished").hidden = unfinished.length === 0;
   const label = part("unfinished").dataset.label ?? "#";
@@ -59,3 +86,7 @@ function render() {
 
 render();
 onProgress(render);
+new IntersectionObserver((entries) => {
+  inView = entries[entries.length - 1].isIntersecting;
+  render();
+}).observe(panel);

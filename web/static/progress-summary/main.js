@@ -5,13 +5,13 @@ import { lessonKey, readLocal } from "../../lib/saved.js";
 const summary = byId("summary");
 
 /**
- * Counts the storage keys that the elements list, and how many of them are set. A retired question
- * counts only if it was answered, and a round only if all the keys on its line are set.
+ * Counts the storage keys that the elements list, and how many of them are set. An optional key
+ * counts only if it is set, and a round only if all the keys on its line are set.
  * @param {HTMLElement[]} elements
  */
 function count(elements) {
   const keys = elements.flatMap(({ dataset }) => dataset.keys?.split("\n") ?? []).filter(Boolean);
-  keys.push(...elements.flatMap(({ dataset }) => dataset.retired?.split("\n") ?? []).filter((key) => readLocal(key)));
+  keys.push(...elements.flatMap(({ dataset }) => dataset.optional?.split("\n") ?? []).filter((key) => readLocal(key)));
   const saved = keys.map((line) => line.split("\t").map((key) => readLocal(key)));
   return { done: saved.filter((values) => values.every(Boolean)).length, total: keys.length, started: saved.flat().some(Boolean) };
 }

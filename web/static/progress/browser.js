@@ -28,7 +28,7 @@ warning.append(create("a", { href: config.page, textContent: config.stopped }));
 function showWarning() {
   const stopped = ["deleted", "lost", "too-large", "storage", "damaged"].includes(sync.settings().problem ?? "");
   if (!stopped) warning.remove();
-  else if (!warning.isConnected) document.querySelector("main.lesson, main.home, #program-problem")?.before(warning);
+  else if (!warning.isConnected) document.querySelector("main.lesson, main.home, .program-source")?.before(warning);
 }
 showWarning();
 addEventListener("storage", showWarning);

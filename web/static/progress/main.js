@@ -8,14 +8,14 @@ import { repeatErasure } from "./erasures.js";
 import { file } from "./file.js";
 import { host } from "./host.js";
 import { local } from "./local.js";
-import { followNextLesson } from "./moving-on.js";
+import { completeLesson, followNextLesson } from "./moving-on.js";
 import { setUpNextLinks } from "./next-link.js";
 import { steps } from "./next-step.js";
 import { postQueued } from "./queue.js";
 import { sync } from "./sync.js";
 
 /** @type {Progress} */
-const progress = { entries, local, sync, file, repeatErasure, host, openDraft, steps, postQueued, classes, choose };
+const progress = { entries, local, sync, file, repeatErasure, host, openDraft, steps, postQueued, classes, choose, completeLesson };
 Object.assign(globalThis, { lockstepProgress: progress });
 setUpNextLinks();
 followNextLesson();

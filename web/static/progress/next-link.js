@@ -4,8 +4,7 @@
 //   data-after       names the step that the link ends, which is therefore never next
 //   data-step        on a descendant takes the step's "kind" or "title"; a link without any takes its label
 import { onEvent, onProgress } from "../../lib/events.js";
-import { lessonKey } from "../../lib/saved.js";
-import { local } from "./local.js";
+import { completeLesson } from "./moving-on.js";
 import { steps } from "./next-step.js";
 
 export function setUpNextLinks() {
@@ -33,10 +32,6 @@ function setUp(link) {
   // The overview is also done once its reader has reached the end.
   if (!link.closest("main[data-overview]")) return;
   new IntersectionObserver((entries) => {
-    if (!entries.some((entry) => entry.isIntersecting)) return;
-    try {
-      local.commit(new Map([[lessonKey(link.dataset.after, "done"), "yes"]]));
-    } catch { // storage is disabled or full, which the lesson has already reported
-    }
+    if (entries.some((entry) => entry.isIntersecting)) completeLesson();
   }).observe(link);
 }

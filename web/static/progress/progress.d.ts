@@ -93,6 +93,8 @@ interface TaskAttempt {
  * They throw errors whose message is a code: the phrase site.progress.error.CODE.
  */
 interface Progress {
+  /** Marks the page's lesson as completed. */
+  completeLesson(): void;
   entries: {
     /** Commutative, associative and idempotent. Equal results have equal JSON. */
     merge(a: ProgressEntries, b: ProgressEntries): ProgressEntries;
