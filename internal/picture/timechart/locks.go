@@ -332,7 +332,7 @@ func (l *lockLanes) readSharing() {
 		case f.Purpose == trace.ToAcquire && f.OK && l.start.Nodes[0].Role == trace.RoleDatabase:
 			l.addMark(row, nobody, f.T, flagMark, "")
 			l.addNote(row, f.T, warning, l.say("same-session", "who", f.Who, "owner", f.Prior.Owner)).centered = true
-		case f.Purpose == trace.ToRelease && !f.OK && slices.ContainsFunc(l.h.Holds, releases) && l.onlyOverlaps():
+		case f.Purpose == trace.ToRelease && !f.OK && slices.ContainsFunc(l.h.Holds, releases) && (l.onlyOverlaps() || l.passed()):
 			l.arrows = append(l.arrows, arrow{from: from, to: row, who: l.rows[from].who, sent: f.T, at: f.T, lost: true, guarded: true})
 			l.addNote(from, f.T, good, l.say("spares-key", "who", f.Who, "owner", f.Prior.Owner))
 		}
