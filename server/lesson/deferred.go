@@ -55,7 +55,7 @@ func (ld *loader) fork(traces *traceCache) *loader {
 func (d *deferredLesson) play() error {
 	play, done := d.loader.options.Defer.NewPlayer()
 	defer done()
-	ld := d.loader.fork(&traceCache{play: play})
+	ld := d.loader.fork(&traceCache{play: play, linted: true})
 	played := make(map[*Lesson]*Lesson)
 	for _, l := range d.versions {
 		ld.traces.begin(l.Slug)

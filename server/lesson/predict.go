@@ -4,10 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"html/template"
+	"slices"
 	"sort"
 	"strings"
 
 	"lockstep/internal/picture/depiction"
+	"lockstep/server/internal/course/answerkey"
 	"lockstep/sim/goal"
 	"lockstep/sim/strictyaml"
 	"lockstep/sim/trace"
@@ -25,9 +27,12 @@ type Predict struct {
 
 	Identity
 	localizer
+	answerKey
 
 	decided trace.Time // the first stop that shows the answer; 0 for the end of the scene
 }
+
+type answerKey = answerkey.Key
 
 // Answer is one option of a prediction or quiz.
 type Answer struct {
@@ -82,7 +87,8 @@ func (c *compiler) readPredict(at location, text []byte) (*blockNode, error) {
 	if f.scene.Detail == depiction.Steps {
 		return nil, at.errorf("a scene with detail: steps cannot pause for a prediction; use a quiz, or detail: timing")
 	}
-	p.Scene = f.scene
+	deferral := c.options.Defer
+	p.Scene, p.answerKey = f.scene, answerkey.New(func() (int, error) { return p.rightAnswer(deferral) })
 	if err := p.markRightAnswer(at, f); err != nil {
 		return nil, err
 	}
@@ -164,6 +170,23 @@ func (p *Predict) markRightAnswer(at location, f *figure) error {
 		p.Answers[otherwise].Right = right == 0
 	}
 	return checkReplies(p.Answers)
+}
+
+// rightAnswer returns the index of the right answer. If the scene was deferred, it plays that run alone.
+func (p *Predict) rightAnswer(d *Deferral) (int, error) {
+	if i := slices.IndexFunc(p.Answers, func(a Answer) bool { return a.Right }); i >= 0 {
+		return i, nil
+	}
+	play, done := d.NewPlayer()
+	defer done()
+	events, err := play(new(p.Scene.Run))
+	if err != nil {
+		return -1, fmt.Errorf("cannot play scene %s: %w", p.Scene.ID, err)
+	}
+	if i := slices.IndexFunc(p.Answers, func(a Answer) bool { return a.when != nil && a.when.Met(events) }); i >= 0 {
+		return i, nil
+	}
+	return slices.IndexFunc(p.Answers, func(a Answer) bool { return a.when == nil }), nil
 }
 
 // firstProof returns the first stop at which the right answer comes true. It returns 0 if the answer

@@ -73,7 +73,7 @@ func (c *compiler) readDriver(file string) (*Program, error) {
 	if p.Run.Scenario == "" {
 		return nil, fmt.Errorf("code/drivers/%s names no scenario; add a line such as // scenario: first-lock", file)
 	}
-	if _, err := c.traces.get(&p.Run); err != nil && !errors.Is(err, errDeferred) {
+	if _, err := c.traces.validate(&p.Run); err != nil {
 		return nil, fmt.Errorf("code/drivers/%s: %w", file, err)
 	}
 	sample, _, _ = strings.Cut(sample, cut)

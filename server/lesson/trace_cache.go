@@ -1,6 +1,8 @@
 package lesson
 
 import (
+	"errors"
+
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -13,6 +15,7 @@ type traceCache struct {
 
 	slow    func(*run.Run) bool // the runs to defer; nil for none
 	skipped bool                // a run of the current file was deferred
+	linted  bool                // the lesson is built in, so lint has validated its runs
 }
 
 type runResult struct {
@@ -41,4 +44,17 @@ func (p *traceCache) get(r *run.Run) ([]trace.Event, error) {
 		p.runs[link] = x
 	}
 	return x.events, x.err
+}
+
+// validate is like get, for a run that no page shows and that is played only to find an author's
+// mistakes. It returns no events if the run is deferred or needs no validation.
+func (p *traceCache) validate(r *run.Run) ([]trace.Event, error) {
+	if p.linted {
+		return nil, nil
+	}
+	events, err := p.get(r)
+	if errors.Is(err, errDeferred) {
+		return nil, nil
+	}
+	return events, err
 }

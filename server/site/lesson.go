@@ -5,7 +5,6 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
-	"slices"
 	"sync"
 
 	"lockstep/server/internal/course/rounds"
@@ -56,23 +55,14 @@ func (lp *lessonPages) register(mux *http.ServeMux) error {
 
 func (lp *lessonPages) page(t *template.Template, lang string, l *lesson.Lesson) *lazyPage {
 	return lazyView(lp.errors, t, l.Slug, func() (*view, error) {
-		for _, shown := range lp.shownLessons(lang, l) {
-			if _, err := shown.Played(); err != nil {
-				return nil, err
-			}
+		if _, err := l.Played(); err != nil {
+			return nil, err
+		}
+		if err := lp.playPredictions(lang, l); err != nil {
+			return nil, err
 		}
 		return lp.view(lang, played(lp.log, l)), nil
 	})
-}
-
-// shownLessons returns the lessons whose runs l's page depends on: l itself, or all lessons in
-// its part of the course if the page ends with that part's score.
-func (lp *lessonPages) shownLessons(lang string, l *lesson.Lesson) []*lesson.Lesson {
-	all := lp.course.Lessons(lang)
-	if !endsPart(all, l) {
-		return []*lesson.Lesson{l}
-	}
-	return slices.DeleteFunc(all, func(other *lesson.Lesson) bool { return other.Part != l.Part })
 }
 
 func (lp *lessonPages) view(lang string, l *lesson.Lesson) *view {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/server/internal/course/answerkey"
 	"lockstep/server/internal/course/retired"
 	"lockstep/server/lesson"
 )
@@ -47,7 +48,7 @@ func (lp *lessonPages) scoreAfter(lang string, l *lesson.Lesson) *scoreView {
 			continue
 		}
 		scored := scoredLesson{Slug: member.Slug, Number: i + 1}
-		for _, b := range slices.Concat(played(lp.log, member).Blocks, retired.Blocks(member)) {
+		for _, b := range slices.Concat(member.Blocks, retired.Blocks(member)) {
 			if q, ok := lp.scoredQuestion(lang, member, b); ok {
 				scored.Questions = append(scored.Questions, q)
 				questions++
@@ -60,6 +61,25 @@ func (lp *lessonPages) scoreAfter(lang string, l *lesson.Lesson) *scoreView {
 	}
 	encoded, _ := json.Marshal(lessons) // strings and numbers always encode
 	return &scoreView{Lessons: string(encoded)}
+}
+
+// playPredictions finds the right answers that the score after l needs, if l has one. A page is
+// cached, so it must not be built without them.
+func (lp *lessonPages) playPredictions(lang string, l *lesson.Lesson) error {
+	all := lp.course.Lessons(lang)
+	if !endsPart(all, l) {
+		return nil
+	}
+	for _, member := range all {
+		for _, b := range member.Blocks {
+			if p, ok := b.Part.(*lesson.Predict); ok && member.Part == l.Part {
+				if _, err := answerkey.Right(p); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return nil
 }
 
 // endsPart reports whether l is the last lesson of its part.
@@ -76,7 +96,14 @@ func (lp *lessonPages) scoredQuestion(lang string, l *lesson.Lesson, b lesson.Bl
 	var identity lesson.Identity
 	switch x := b.Part.(type) {
 	case *lesson.Predict:
-		answers, identity, q.Editions = x.Answers, x.Identity, []string{x.Edition}
+		answers, identity, q.Editions = slices.Clone(x.Answers), x.Identity, []string{x.Edition}
+		right, err := answerkey.Right(x)
+		if err != nil {
+			lp.log.Error("site: cannot mark a prediction", "lesson", l.Slug, "err", err)
+		}
+		for i := range answers {
+			answers[i].Right = i == right
+		}
 	case *lesson.Quiz:
 		answers, identity, q.Editions, q.Kind = x.Answers, x.Identity, []string{x.Edition}, x.Kind
 		if x.Kind == lesson.QuizNumber {
