@@ -1,7 +1,7 @@
 grading.not-checked: "未检查"
 grading.pending: "检查中…"
 grading.absent: "你的锁还没有实现这项功能。"
-grading.blocked: "请先修复未通过的测试。"
+grading.blocked: "请先修复未通过的检查。"
 grading.caught: "第 {line} 行抛出了 {error}。"
 grading.ttl: "锁的过期时间为 {ttl}"
 grading.no-lock: "没有客户端获取到锁，因此无法检查过期时间。"

@@ -1,7 +1,6 @@
 package lesson
 
 import (
-	"errors"
 	"html/template"
 	"maps"
 	"slices"
@@ -38,7 +37,8 @@ type Exercise struct {
 
 	Hidden     bool // programs are disabled
 	conditions []template.HTML
-	minutes    int // the time that a learner needs; 0 for the usual
+	minutes    int  // the time that a learner needs; 0 for the usual
+	oneJob     bool // see [checkopts.Options]
 	localizer
 }
 
@@ -71,6 +71,7 @@ func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 		"ask":      c.inline(&x.Ask),
 		"after":    c.inline(&x.After),
 		"minutes":  strictyaml.Into(&x.minutes, parseExerciseMinutes),
+		"one_job":  strictyaml.Into(&x.oneJob, strictyaml.ParseBool),
 		"scenario": strictyaml.IntoText(&x.Run.Scenario),
 		"params":   readParams(&x.Run.Params),
 		"starter":  strictyaml.Into(&x.Starter, c.readProgram),
@@ -108,6 +109,9 @@ func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 	}
 	if len(x.Checks) == 0 {
 		return nil, checks.Errorf("an exercise needs at least one check")
+	}
+	if x.oneJob && runs == 0 {
+		return nil, checks.Errorf("one_job applies to the checks with a goal or a ttl; add one")
 	}
 	x.fillCallers()
 	return &blockNode{id: x.ID, part: x, html: exerciseHTML, structure: x.structure()}, nil
@@ -156,6 +160,7 @@ func (c *compiler) readCheck(v strictyaml.Value, x *Exercise) (Check, error) {
 		"ttl":       strictyaml.Into(&check.TTL, parseTTL),
 		"show":      strictyaml.Into(&options.Show, strictyaml.ParseBool),
 	}, "name")
+	options.OneJob = x.oneJob && check.Caller == nil // a check's own caller may run several jobs
 	check.checkOptions = checkopts.Hold(options)
 	switch {
 	case err != nil:
@@ -170,12 +175,15 @@ func (c *compiler) readCheck(v strictyaml.Value, x *Exercise) (Check, error) {
 		return check, err
 	}
 	check.Run.Params = mergeParams(x.Run.Params, params)
-	events, err := c.traces.get(&check.Run)
-	if err != nil && !errors.Is(err, errDeferred) {
+	events, err := c.traces.validate(&check.Run)
+	if err != nil {
 		return check, v.Errorf("%v", err)
 	}
 	if (len(check.Requires) > 0 || check.TTL > 0) && len(events) > 0 && events[0].HasTraffic() {
 		return check, v.Errorf("requires and ttl judge a lock around work(), so they need a scenario without traffic; use a goal")
+	}
+	if x.oneJob && len(events) > 0 && events[0].HasTraffic() {
+		return check, v.Errorf("one_job judges the calls of work(), so it needs a scenario without traffic; remove it")
 	}
 	if !mayThrow.IsZero() {
 		if err := readClients(&check.MayThrow, events)(mayThrow); err != nil {
@@ -222,6 +230,9 @@ func (x *Exercise) structure() string {
 	}
 	if x.minutes > 0 {
 		parts = append(parts, "minutes", x.minutes)
+	}
+	if x.oneJob {
+		parts = append(parts, "one_job")
 	}
 	if x.ExploreGoal != nil {
 		parts = append(parts, "explore_goal", x.ExploreGoal)

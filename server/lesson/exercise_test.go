@@ -107,6 +107,7 @@ func TestExerciseErrors(t *testing.T) {
 		{"holds(A)", "holds(A), caller: {file: a.mjs}", "a caller needs a module"},
 		{check, "{name: N, requires: [fail-closed], show: true}", "cannot have show"},
 		{check, "{name: N, ttl: 5s, show: true}, {name: M, ttl: 5s, show: true}", "mark only one"},
+		{check + "]", "{name: N, requires: [fail-closed]}]\none_job: true", "one_job applies to"},
 		{check, "{name: N, ttl: 0s}", "at least 1ms"},
 		{check, "{name: N, ttl: 5}", "5"},
 		{check, "{name: N, goal: holds(A), may_throw: [Z]}", `no client "Z"`},

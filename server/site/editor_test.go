@@ -69,7 +69,7 @@ func TestEditorWithoutPrograms(t *testing.T) {
 
 func TestEditorNamesAForgottenTimer(t *testing.T) {
 	source := strings.Replace(lessons.DefaultProgram, "await work()", "setInterval(() => redis.ping(), 1000); await work()", 1)
-	if p := postProgram(t, newProgramSite(t), source, "").Problem; p == nil || !strings.Contains(p.Advice, "timer was never stopped") {
+	if p := postProgram(t, newProgramSite(t), source, "").Problem; p == nil || !strings.Contains(p.Advice, "stop any timer first") {
 		t.Errorf("problem %+v", p)
 	}
 }

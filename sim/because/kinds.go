@@ -23,13 +23,13 @@ var CauseKinds = slices.Concat([]string{
 
 // FindingKinds lists the values of Finding.Kind. Each needs a verdict.finding phrase.
 var FindingKinds = []string{
-	FindFault, FindNoTTL, FindClock, FindUnawaited, oldPrimary, repeatedError, lostGroup, limitCrowded, limitShared,
+	FindFault, FindNoTTL, FindClock, FindUnawaited, oldPrimary, repeatedError, lostGroup, limitCrowded, limitIgnored, limitShared,
 	LimitLocal, LimitPerPod, LimitRace, LimitUnrecorded, LimitNewWindow, LimitBurst, LimitNoExpire,
 	LimitRenewed, LimitLogged, LimitRefused, LimitUnchecked,
 	limitFailed, limitLostCount, limitDeferred, limitUnchanged, limitNoQuery, limitFailedClosed, loadFailed, loadUnstored,
 	LoadStampede, LoadPerPod, LoadRefresh, LoadLockExpired, LoadNoReread, LoadIgnored, LoadAbsenceMiss,
 	LoadNoLookup, LoadUncached, LoadAbsent, LoadAvalanche, LoadExpired, LoadDeleted, LoadNoRedis,
-	LoadConflicts, LoadCold, LoadSameTTL, LoadProcessTTL,
+	LoadConflicts, LoadCold, LoadSameTTL, LoadProcessTTL, loadReinserted,
 	LostUnsent, LostNoSubscriber, LostSkipped, LostTrimmed, LostUnread, LostAckedFirst, LostAcked,
 	LostMarked, LostConsumer, LostTaken, LostUnapplied, LostOnlyNew, LostAbandoned, LostPending,
 	LostBlocked, LostWrongID, LostWriteBehind, TwiceCrashed, TwiceClaimed, TwiceReread, TwiceResent,
@@ -56,5 +56,6 @@ var ReviewKinds = []string{
 	MistakeTokenEarly, MistakeTokenCounter, mistakeTokenBeforeLock, MistakeOtherWrote, MistakeUnused, MistakeUnusedQuorum,
 	MistakeRedisError, MistakePrinted, MistakeNoRetry, MistakeBusy, MistakeReleasedLate,
 	MistakeUnreleased, MistakeReleaseFailed, MistakeNoCleanup, MistakeCrashedNoTTL, MistakeCrashedTTL,
-	MistakeEndlessLoop, MistakeEndlessTimer, MistakeNodeClock, MistakeNodeRate,
+	MistakeEndlessLoop, MistakeEndlessTimer, MistakeNodeClock, MistakeNodeRate, mistakeRenewedLate, mistakeThrew,
+	mistakeOutlasted, mistakeOutlastedNoTTL,
 }

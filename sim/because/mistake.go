@@ -59,6 +59,7 @@ const (
 	MistakeExpired       = "expired"        // the TTL set by a command (Command) ended (At) during the work
 	MistakeExpiredBefore = "expired-before" // the key expired (At) before the client entered the critical section (Then)
 	MistakeRenewalFailed = "renewal-failed" // a command (Command) failed to renew the key, which expired (At)
+	mistakeRenewedLate   = "renewed-late"   // it sent a renewal (Blamed) too long after it had set the TTL (Command), and the key expired (At)
 	MistakeNodeClock     = "node-clock"     // a fault (Fault) moved the clock of a node (Node) ahead, so the key expired early (At)
 	MistakeNodeRate      = "node-rate"      // a fault (Fault) sped up the clock of a node (Node), so the key expired early (At)
 	MistakeKeyLost       = "key-lost"       // a fault made a node (Node) lose the key (At)
@@ -93,12 +94,17 @@ const (
 	MistakeBusy         = "busy"          // another client (With) still held the lock at its last attempt (Command)
 
 	// Reasons why the key of another client (With) remained when it was no longer needed.
-	MistakeReleasedLate  = "released-late"  // the client released late (At), and a command (Command) had set a long TTL
-	MistakeUnreleased    = "unreleased"     // it finished without releasing
-	MistakeReleaseFailed = "release-failed" // its last command (Command) did not remove the key
-	MistakeNoCleanup     = "no-cleanup"     // it missed the quorum and left the key that it had set (Command) on a node (Node)
-	MistakeCrashedNoTTL  = "crashed.no-ttl" // it crashed (At) after setting the key (Command) without a TTL
-	MistakeCrashedTTL    = "crashed.ttl"    // it crashed (At) after setting the key (Command) with a long TTL
+	MistakeReleasedLate  = "released-late"    // the client released late (At), and a command (Command) had set a long TTL
+	MistakeUnreleased    = "unreleased"       // it finished without releasing
+	mistakeThrew         = "unreleased.threw" // its work threw, and it did not release
+	MistakeReleaseFailed = "release-failed"   // its last command (Command) did not remove the key
+	MistakeNoCleanup     = "no-cleanup"       // it missed the quorum and left the key that it had set (Command) on a node (Node)
+	MistakeCrashedNoTTL  = "crashed.no-ttl"   // it crashed (At) after setting the key (Command) without a TTL
+	MistakeCrashedTTL    = "crashed.ttl"      // it crashed (At) after setting the key (Command) with a long TTL
+
+	// Why a client (Who) still had its key after a pause.
+	mistakeOutlasted      = "outlasted.ttl"    // a command (Command) had set a long TTL
+	mistakeOutlastedNoTTL = "outlasted.no-ttl" // a command (Command) had set no TTL
 
 	// Why a program never exited.
 	MistakeEndlessLoop  = "unfinished.loop"  // it was still retrying

@@ -142,6 +142,8 @@ func (r *Review) whyStillHeld(l *history.Lease, at *trace.Event) Mistake {
 		return Mistake{Kind: MistakeReleasedLate, Blamed: set.Event, With: owner, Command: set.Event, At: l.End.T, TTL: set.PTTL}
 	case release != nil:
 		return Mistake{Kind: MistakeReleaseFailed, Blamed: release, With: owner, Command: release}
+	case remains.Left != nil && remains.Left.Why == trace.WhyThrew:
+		return Mistake{Kind: mistakeThrew, Blamed: remains.Left, With: owner}
 	case remains.Left != nil:
 		return Mistake{Kind: MistakeUnreleased, Blamed: remains.Left, With: owner}
 	case remains.Why == diagnosis.NotCleanedUp:

@@ -29,7 +29,25 @@ func (r *Review) Violation(v *trace.Event) Symptom {
 
 // UnwantedWrite explains a write that the resource should not have accepted.
 func (r *Review) UnwantedWrite(write *trace.Event) Symptom {
-	return Symptom{Kind: SymptomWrote, Who: write.Who, Subject: write, Event: write, Mistake: r.whyHarmful(write)}
+	return Symptom{Kind: SymptomWrote, Who: write.Who, Subject: write, Event: write, Mistake: cmp.Or(r.whyHarmful(write), r.outlastedPause(write))}
+}
+
+// outlastedPause explains a write by a client whose key survived its pause, because of its TTL.
+func (r *Review) outlastedPause(write *trace.Event) Mistake {
+	pause := r.lastUpTo(write, func(e *trace.Event) bool { return isInjected(e) && e.What == trace.WhatPause && e.Who == write.Who })
+	if pause == nil {
+		return Mistake{}
+	}
+	l := r.lastLease(func(l *history.Lease) bool { return l.Owner == write.Who && l.Covers(pause) && l.Covers(write) })
+	if l == nil {
+		return Mistake{}
+	}
+	set := diagnosis.TTLSetter(l, pause)
+	m := Mistake{Kind: mistakeOutlasted, Blamed: set.Event, Who: write.Who, Command: set.Event, TTL: set.PTTL}
+	if set.After.Persistent() {
+		m.Kind = mistakeOutlastedNoTTL
+	}
+	return m
 }
 
 func (r *Review) whyOverlap(v *trace.Event) Mistake {
@@ -121,7 +139,27 @@ func (r *Review) whyExpired(l *history.Lease, entry *trace.Event) Mistake {
 	if tried := execEventOf(r.lock.FailedRenewal(l, entry)); tried != nil {
 		return Mistake{Kind: MistakeRenewalFailed, Blamed: tried, Who: who, At: end.T, Command: tried}
 	}
-	return Mistake{Kind: MistakeExpired, Blamed: set.Event, Who: who, At: end.T, Command: set.Event, TTL: set.PTTL}
+	m := Mistake{Kind: MistakeExpired, Blamed: set.Event, Who: who, At: end.T, Command: set.Event, TTL: set.PTTL}
+	if late := r.lateRenewal(l, set); late != nil {
+		m.Kind, m.Blamed = mistakeRenewedLate, late
+	}
+	return m
+}
+
+// lateRenewal returns the Send event of the owner's next renewal after set, if it came after the
+// lease had expired, during the same work, and no fault can have delayed it. Otherwise it returns nil.
+func (r *Review) lateRenewal(l *history.Lease, set *history.Effect) *trace.Event {
+	if set.PTTL < l.Start.PTTL {
+		return nil // a renewal shortened the TTL, so that is the mistake
+	}
+	next := first(r.events[set.Seq:], func(e *trace.Event) bool {
+		renews := r.sendsCommand(e, l.Owner) && e.Purpose == trace.ToExtend
+		return renews || (e.Kind == trace.Leave && e.Who == l.Owner)
+	})
+	if next == nil || next.Kind != trace.Send || next.T.Sub(r.Source(set.Event).T) < set.PTTL || r.lastUpTo(next, isInjected) != nil {
+		return nil
+	}
+	return next
 }
 
 // earlyExpiry returns the fault of a node's clock that made a lease expire before its TTL had

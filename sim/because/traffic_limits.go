@@ -23,6 +23,7 @@ const (
 	limitLostCount = "limit.lost-count" // a command (Event) ran after a fault had changed Key
 	limitDeferred  = "limit.deferred"   // Count calls sent their query a long time (Span) after their last command (Event)
 	limitUnchanged = "limit.unchanged"  // a command (Event) admitted Count calls without changing Key
+	limitIgnored   = "limit.ignored"    // a call ran its query (Event) although a script (Other) had refused to count it in Key
 
 	LimitNoExpire  = "limit.no-expire" // a client created Key (Event) and crashed (Other)
 	LimitRenewed   = "limit.renewed"   // a command (Event) renewed the TTL of the counter Key, Count times
@@ -89,6 +90,9 @@ func (d *Diagnosis) explainOverLimit() {
 	case a != nil:
 		d.add(Finding{Kind: LimitPerPod, Event: a.Event, Other: b.Event, Key: a.After.Name})
 	case d.findCheckThenActRace(burst):
+	case len(unrecorded) > 0 && l.scriptRefused(unrecorded[0].decisive(), v.Need):
+		u := unrecorded[0].decisive()
+		d.add(Finding{Kind: limitIgnored, Event: unrecorded[0].query.Arrival, Other: u.Event, Key: u.After.Name})
 	case len(unrecorded) > 0:
 		u, kind := unrecorded[0].decisive(), limitUnchanged
 		if history.IsCollection(u.After.Value) && u.Command.Is("ZADD", "SADD", "EXEC", "EVAL", "EVALSHA") {
@@ -99,6 +103,14 @@ func (d *Diagnosis) explainOverLimit() {
 	default:
 		d.add(Finding{Kind: LimitBurst, Event: latest.Event, Key: latest.After.Name})
 	}
+}
+
+// scriptRefused reports whether a script that left its key unchanged refused a call: it had already
+// counted as many calls as the limit allows, and gave this one a reply that none of those got.
+func (l *trafficLog) scriptRefused(u *history.Effect, limit int) bool {
+	counted := filter(l.keys[u.After.Name], func(p *history.Effect) bool { return p.Seq < u.Seq && p.Stored() && isScript(p.Event) })
+	sameReply := func(p *history.Effect) bool { return p.Reply == u.Reply }
+	return isScript(u.Event) && len(counted) >= limit && !slices.ContainsFunc(counted, sameReply)
 }
 
 // findUncountedCall looks for a call that was admitted without any count from Redis. It adds the finding

@@ -30,6 +30,8 @@ const (
 	loadFailed   = "load.failed"   // a query (Event) followed a failed one (Other) for the same row
 	loadUnstored = "load.unstored" // a writer's script or transaction (Event) left Key absent
 
+	loadReinserted = "load.reinserted" // an insert (Event) repeated one that had taken effect
+
 	LoadSameTTL    = "load.same-ttl"    // all the expired keys had the same TTL (Span)
 	LoadProcessTTL = "load.process-ttl" // each client gave all its keys one TTL
 )
@@ -163,6 +165,12 @@ func (l *trafficLog) whyQueried(q *history.Query) Finding {
 		if p := first(q.Request.Queries, conflict); p != nil {
 			return Finding{Kind: LoadConflicts, Event: p.Result}
 		}
+	}
+	if q.Arrival.Op == trace.OpInsert && q.Request == nil && slices.ContainsFunc(l.Queries, func(p *history.Query) bool {
+		applied := p.Result != nil && p.Result.OK && p.Result.Seq < q.Arrival.Seq
+		return applied && p.Arrival.Op == trace.OpInsert && p.Arrival.Value == q.Arrival.Value
+	}) {
+		return Finding{Kind: loadReinserted, Event: q.Arrival}
 	}
 	if q.Arrival.Op != trace.OpGet || q.Request != nil && q.Request.Arrival.Op != trace.OpRead {
 		return Finding{}

@@ -37,6 +37,10 @@ func (x *explainer) advise(failure *trace.Event) {
 		return
 	}
 	cause := because.OfFailure(x.events, failure)
+	if cause.Kind == because.FailureOther && diagnosis.ClosedClient(x.events, failure) {
+		x.say("verdict.advice.closed")
+		return
+	}
 	if len(cause.Unreachable) > 0 {
 		x.say("verdict.unreachable", "who", failure.Who, "nodes", x.nodeList(cause.Unreachable))
 	}

@@ -55,6 +55,9 @@ func describeMistake(c phrase.Catalog, review *because.Review, m because.Mistake
 	if m.Blamed != nil {
 		args = append(args, "line", strconv.Itoa(review.Line(m.Blamed)))
 	}
+	if m.Blamed != nil && m.Command != nil {
+		args = append(args, "interval", words.Rounded(c, m.Blamed.T.Sub(m.Command.T)))
+	}
 	text := c.Say("feedback."+m.Kind, args...)
 	if m.High == nil {
 		return text

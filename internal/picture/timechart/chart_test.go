@@ -176,9 +176,21 @@ func TestAPromotionsMarkCrossesNoText(t *testing.T) {
 	}
 }
 
+func TestALateReleaseIsDrawnWithoutAnOverlap(t *testing.T) {
+	r := &run.Run{Scenario: "shared-report", Params: []run.Param{
+		{Name: "clients.B.work.takes", Value: "4s"},
+		{Name: "faults", Value: "[{when: {kind: leave, who: A}, pause: {client: A, for: 6s}}]"},
+		{Name: run.ProgramParam, Value: string(must(fs.ReadFile(lessons.FS, "code/exercises/release/solution.mjs")))},
+	}}
+	events := because.Pointers(must(must(scenario.Open(lessons.FS)).Play(nil, r, 0)))
+	if got := picture(&timechart.View{Chart: timechart.New(events, english(), timechart.Frame{})}, end); !strings.Contains(got, "release leaves B’s key") {
+		t.Errorf("the chart lacks A's release: %s", got)
+	}
+}
+
 func TestALateReleaseShowsItsCheckAndItsDelay(t *testing.T) {
 	starter := string(must(fs.ReadFile(lessons.FS, "code/exercises/release/starter.mjs")))
-	program := strings.Replace(starter, "await redis.del", "if (await redis.get(key) === token) await redis.del", 1)
+	program := strings.Replace(starter, "await client.del", "if (await client.get(key) === token) await client.del", 1)
 	files := fstest.MapFS{
 		"code/release.mjs": {Data: []byte(program)},
 		"scenarios/late.yaml": {Data: []byte(`

@@ -2,12 +2,13 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { sleep, work } from "lockstep";
 
-const redis = createClient().on("error", console.error);
-await redis.connect();
+const client = createClient().on("error", console.error);
+await client.connect();
 const key = "lock:report";
 const token = randomUUID();
+const ttl = 5000;
 
-while (!(await redis.set(key, token, { NX: true, PX: 5000 }))) {
+while (!(await client.set(key, token, { NX: true, PX: ttl }))) {
   await sleep(300);
 }
 
@@ -18,8 +19,8 @@ const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then
   return redis.call("del", KEYS[1])
 end`;
-await redis.eval(RELEASE, { keys: [key], arguments: [token] });
-await redis.quit();
+await client.eval(RELEASE, { keys: [key], arguments: [token] });
+await client.quit();
 
 // This solution handles only the faults of its exercise. For
 // production, start from the lesson's sample, which states its limits.

@@ -2,14 +2,15 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { sleep, work } from "lockstep";
 
-const redis = createClient().on("error", console.error);
-await redis.connect();
+const client = createClient().on("error", console.error);
+await client.connect();
 const key = "lock:report";
 const token = randomUUID();
+const ttl = 5000;
 
 // TODO: acquire atomically, and survive a crashed holder.
-while (await redis.get(key)) await sleep(300);
-await redis.set(key, token);
+while (await client.get(key)) await sleep(300);
+await client.set(key, token);
 
 await work();
 
@@ -18,5 +19,5 @@ const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then
   return redis.call("del", KEYS[1])
 end`;
-await redis.eval(RELEASE, { keys: [key], arguments: [token] });
-await redis.quit();
+await client.eval(RELEASE, { keys: [key], arguments: [token] });
+await client.quit();

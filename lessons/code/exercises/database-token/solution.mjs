@@ -2,8 +2,8 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { nextFence, sleep, work } from "lockstep";
 
-const redis = createClient().on("error", console.error);
-await redis.connect();
+const client = createClient().on("error", console.error);
+await client.connect();
 const key = "lock:report";
 
 const RELEASE = `
@@ -15,21 +15,21 @@ return 0`;
 // Returns whether the report accepted the line.
 async function addLine() {
   const token = randomUUID(); // the owner token
-  while (!(await redis.set(key, token, { NX: true, PX: 5000 }))) {
+  while (!(await client.set(key, token, { NX: true, PX: 5000 }))) {
     await sleep(300);
   }
   try {
     const fence = await nextFence();
     return await work({ fence });
   } finally {
-    await redis.eval(RELEASE, { keys: [key], arguments: [token] });
+    await client.eval(RELEASE, { keys: [key], arguments: [token] });
   }
 }
 
 for (let attempt = 1; !(await addLine()); attempt++) {
   if (attempt === 5) throw new Error("the report rejected 5 attempts");
 }
-await redis.quit();
+await client.quit();
 
 // This solution handles only the faults of its exercise. For
 // production, start from the lesson's sample, which states its limits.

@@ -2,8 +2,8 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { sleep, work } from "lockstep";
 
-const redis = createClient().on("error", console.error);
-await redis.connect();
+const client = createClient().on("error", console.error);
+await client.connect();
 const key = "lock:report";
 
 const RELEASE = `
@@ -15,7 +15,7 @@ return 0`;
 // Returns whether the report accepted the line.
 async function addLine() {
   const token = randomUUID(); // the owner token
-  while (!(await redis.set(key, token, { NX: true, PX: 5000 }))) {
+  while (!(await client.set(key, token, { NX: true, PX: 5000 }))) {
     await sleep(300);
   }
   try {
@@ -23,10 +23,10 @@ async function addLine() {
     // token with it, and pass that to work.
     return await work();
   } finally {
-    await redis.eval(RELEASE, { keys: [key], arguments: [token] });
+    await client.eval(RELEASE, { keys: [key], arguments: [token] });
   }
 }
 
 // TODO: start again after a rejection.
 await addLine();
-await redis.quit();
+await client.quit();

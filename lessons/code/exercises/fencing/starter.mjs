@@ -2,13 +2,15 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { sleep, work } from "lockstep";
 
-const redis = createClient().on("error", console.error);
-await redis.connect();
-const key = "lock:{report}"; // {report} is a Redis Cluster hash tag
-const token = randomUUID();
+const client = createClient().on("error", console.error);
+await client.connect();
+const LOCK = "lock:{report}"; // {report} is a Redis Cluster hash tag
+const COUNTER = "fence:{report}";
+const owner = randomUUID(); // the owner token
+const ttl = 5000;
 
 // TODO: get a fencing token and call work({ fence }).
-while (!(await redis.set(key, token, { NX: true, PX: 5000 }))) {
+while (!(await client.set(LOCK, owner, { NX: true, PX: ttl }))) {
   await sleep(300);
 }
 await work();
@@ -18,5 +20,5 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
   return redis.call("del", KEYS[1])
 end
 return 0`;
-await redis.eval(RELEASE, { keys: [key], arguments: [token] });
-await redis.quit();
+await client.eval(RELEASE, { keys: [LOCK], arguments: [owner] });
+await client.quit();

@@ -1,6 +1,7 @@
 // Admit at most 10 calls per user in any second. `key` is the user.
 // A call counts as admitted when it queries `db`.
 
+import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { db } from "lockstep";
 

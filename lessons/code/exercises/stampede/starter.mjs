@@ -1,7 +1,14 @@
-import { db } from "lockstep";
+import { randomUUID } from "node:crypto";
+import { db, sleep } from "lockstep";
 import { createClient } from "redis";
 
 const redis = await createClient().connect();
+
+const RELEASE = `
+  if redis.call("GET", KEYS[1]) == ARGV[1] then
+    return redis.call("DEL", KEYS[1])
+  end
+  return 0`;
 
 /** @param {string} key */
 async function rebuild(key) {

@@ -2,22 +2,35 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { sleep, work } from "lockstep";
 
-const redis = createClient().on("error", console.error);
-await redis.connect();
+const client = createClient().on("error", console.error);
+await client.connect();
 const key = "lock:report";
 const token = randomUUID();
-
-while (!(await redis.set(key, token, { NX: true, PX: 3000 }))) {
-  await sleep(300);
-}
-
-// TODO: renew the lock while work() is running.
-await work();
+const ttl = 3000;
 
 const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then
   return redis.call("del", KEYS[1])
 end
 return 0`;
-await redis.eval(RELEASE, { keys: [key], arguments: [token] });
-await redis.quit();
+
+/**
+ * @param {Pick<import("redis").RedisClientType, "eval">} client
+ * @param {string} key
+ * @param {string} token
+ */
+async function release(client, key, token) {
+  const args = { keys: [key], arguments: [token] };
+  const deleted = await client.eval(RELEASE, args);
+  if (!deleted) console.warn("lock expired before release");
+}
+
+while (!(await client.set(key, token, { NX: true, PX: ttl }))) {
+  await sleep(300);
+}
+
+// TODO: renew the lock while work() is running, and release it
+// even if work() throws.
+await work();
+await release(client, key, token);
+await client.quit();

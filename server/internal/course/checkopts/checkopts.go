@@ -4,7 +4,8 @@ package checkopts
 
 // Options are what an author can say about a check besides its run and its goal.
 type Options struct {
-	Show bool // the editor shows this check's run after a pass
+	Show   bool // the editor shows this check's run after a pass
+	OneJob bool // a client must stop once its job is done
 }
 
 // Holder gives options to the struct that embeds it, without adding to that struct's API.

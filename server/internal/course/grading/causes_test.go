@@ -38,12 +38,12 @@ var overlaps = map[string][]struct {
 	apart    bool   // the verdict says that the clients did not share a lock
 }{
 	"write-acquire": {
-		{name: "no await", edits: withIORedis("await redis.set", "redis.set", "{ NX: true, PX: 5000 }", `"EX", 5, "NX"`), feedback: "await is probably missing"},
+		{name: "no await", edits: withIORedis("await client.set", "client.set", "{ NX: true, PX: ttl }", `"EX", 5, "NX"`), feedback: "await is probably missing"},
 		{name: "a key for each client", edits: []string{`"lock:report"`, `"lock:" + randomUUID()`}, feedback: "same key", apart: true},
 		{name: "a jump", faults: []run.Action{clockJump("n1", 50*ms, 30000*ms)}, feedback: "The clock on n1 jumped +30 s at 50 ms, so A’s key expired early, at 50 ms."},
 		{name: "a jump that shortens the TTL", faults: []run.Action{clockJump("n1", 50*ms, 4950*ms), clockJump("n1", 51*ms, -ms)}, feedback: "n1 jumped +4.95 s at 50 ms"},
 		{name: "a jump before the work", edits: []string{"await work()", "await sleep(80); await work()"}, faults: []run.Action{clockJump("n1", 50*ms, 30000*ms)}, feedback: "n1 jumped +30 s"},
-		{name: "a jump after another command", edits: []string{"await work()", `setTimeout(() => redis.get(key), 10); await work()`}, faults: []run.Action{clockJump("n1", 50*ms, 30000*ms)}, feedback: "n1 jumped +30 s"},
+		{name: "a jump after another command", edits: []string{"await work()", `setTimeout(() => client.get(key), 10); await work()`}, faults: []run.Action{clockJump("n1", 50*ms, 30000*ms)}, feedback: "n1 jumped +30 s"},
 		{name: "a fast clock", edits: []string{"5000", "150"}, faults: []run.Action{clockRate("n1", 0, 2)}, feedback: "The clock on n1 ran at 2× speed, so A’s key expired early"},
 		{name: "a jump before the key was set", edits: []string{"5000", "50"}, faults: []run.Action{clockJump("n1", 0, 30000*ms)}, feedback: blamesTTL},
 		{name: "a jump after the key expired", edits: []string{"5000", "50"}, faults: []run.Action{clockJump("n1", 80*ms, 30000*ms)}, feedback: blamesTTL},

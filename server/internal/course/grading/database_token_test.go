@@ -23,7 +23,7 @@ const (
 var databaseTokenSubmissions = []submission{
 	right("the token inside the critical section", workImport, stepImport, getFence, "enter();"+getFence,
 		fencedWork, "try { await read({ fence }); await wait(); return await write(); } finally { leave(); }"),
-	right("checking the lock after the token", getFence, getFence+"if (await redis.get(key) !== token) return false;"),
+	right("checking the lock after the token", getFence, getFence+"if (await client.get(key) !== token) return false;"),
 	wrong("no token", 1, "work(", "token is missing", "work({ fence })", "work()"),
 	wrong("the token is not awaited", 1, "work(", "[object Promise]", "await nextFence()", "nextFence()"),
 	wrong("no retry", 2, "work(", "A did not try again", retryTest, retryTest+" && false"),
@@ -31,13 +31,19 @@ var databaseTokenSubmissions = []submission{
 	wrong("a retry without the lock", 2, "work(", "A used a new token without", fencedWork, "return await work({ fence }) ||\nawait work({ fence: await nextFence() });"),
 	wrong("a read without the token", 2, "write(", "", workImport, stepImport,
 		fencedWork, "enter(); try { await read(); await wait(); return await write({ fence }); } finally { leave(); }"),
-	wrong("a retry only if the lock was lost", 3, "work(", "B did not try again", fencedWork, "return await work({ fence }) || await redis.get(key) === token;"),
-	wrong("a Redis counter", 4, "redis.incr", "higher token", "nextFence()", `redis.incr("fence")`),
+	wrong("a retry only if the lock was lost", 3, "work(", "B did not try again", fencedWork, "return await work({ fence }) || await client.get(key) === token;"),
+	wrong("a Redis counter", 4, "client.incr", "higher token", "nextFence()", `client.incr("fence")`),
 	wrong("a timestamp", 5, "work(", "shared counter", "await nextFence()", "Date.now()"),
-	wrong("the clock of Redis", 5, "redis.time", "higher token", "await nextFence()", "Number((await redis.time())[0])"),
+	wrong("the clock of Redis", 5, "client.time", "higher token", "await nextFence()", "Number((await client.time())[0])"),
 	wrong("the token before the lock", 6, "nextFence", "after acquiring", getFence, "", "const token", getFence+"\nconst token"),
-	wrong("a longer TTL", 7, "redis.set", "instead of 5", "5000", "7000"),
-	wrong("a plain DEL", 8, "redis.del", "deletes B’s lock", "redis.eval(RELEASE, { keys: [key], arguments: [token] })", "redis.del(key)"),
+	wrong("no return", 1, "work(", "wrote again", "return await work", "await work"),
+	wrong("an endless loop", 1, "", "wrote again", "return await work", "await work", "attempt === 5", "false"),
+	wrong("a second call", 1, "work(", "wrote again", "await client.quit", "await addLine();\nawait client.quit"),
+	wrong("the attempt is not awaited", 1, "client.set", "await is probably missing", retryTest, "!addLine()"),
+	wrong("a retry whenever the lock was lost", 3, "work(", "wrote again", fencedWork, "return await work({ fence }) && await client.get(key) === token;"),
+	wrong("only one retry", 9, "work(", "A did not try again", retryTest, retryTest+" && attempt < 2"),
+	wrong("a longer TTL", 7, "client.set", "instead of 5", "5000", "7000"),
+	wrong("a plain DEL", 8, "client.del", "deletes B’s lock", "client.eval(RELEASE, { keys: [key], arguments: [token] })", "client.del(key)"),
 }
 
 // testPausesCostOnlyARetry checks the solution's runs with a pause before the write and before the token.

@@ -66,7 +66,7 @@ func testSubmissions(t *testing.T, grader *grading.Grader, play grading.Player, 
 }
 
 var (
-	lockConnection = regexp.MustCompile(`(?m)^(await redis\.connect\(\);|const redis = new Redis.*|const clients = (.*\n)+?\);)\n`)
+	lockConnection = regexp.MustCompile(`(?m)^(await (?:redis|client)\.connect\(\);|const redis = new Redis.*|const clients = (.*\n)+?\);)\n`)
 	workStatement  = regexp.MustCompile(`(?m)^ *await (work|wait)\(.*\n`)
 )
 
@@ -76,9 +76,11 @@ func lockPaddings(t *testing.T, source string) (sources []string) {
 	ping := "await redis.ping().catch(() => {});\n"
 	if strings.Contains(source, "const clients =") {
 		ping = "await Promise.allSettled(clients.map((client) => client.ping()));\n"
+	} else if strings.Contains(source, "const client =") {
+		ping = "await client.ping().catch(() => {});\n"
 	}
 	if !lockConnection.MatchString(source) {
-		t.Error("name the Redis client redis, or the list of them clients, so that a PING can be added")
+		t.Error("name the Redis client redis or client, or the list of them clients, so that a PING can be added")
 	}
 	all := source
 	for _, pad := range []func(string) string{
@@ -126,10 +128,10 @@ func explainCheck(t *testing.T, phrases map[string]phrase.Catalog, check lesson.
 func testOtherGoals(t *testing.T, play grading.Player, phrases map[string]phrase.Catalog, x *lesson.Exercise) {
 	result := must(grading.Play(play, grading.WithProgram(x.Checks[0].Run, x.Solution)))
 	for text, want := range map[string]struct{ blames, actual string }{
-		"not holds(B)":          {"redis.set", "B acquires the lock."},
-		"holds(A, after 1s)":    {"redis.set", "A does not acquire the lock at 1 s or later."},
+		"not holds(B)":          {"client.set", "B acquires the lock."},
+		"holds(A, after 1s)":    {"client.set", "A does not acquire the lock at 1 s or later."},
 		"holds(B, before 50ms)": {"", "B did not acquire the lock until 1."},
-		"holds(B, before 1s)":   {"redis.set", "B did not acquire the lock until 1."},
+		"holds(B, before 1s)":   {"client.set", "B did not acquire the lock until 1."},
 		"not writes(B)":         {"work()", "report accepted a write from B."},
 		"refused(A)":            {"work()", "The resource rejects no write from A."},
 		"outcome(guarded)":      {"", "The run ends with nothing wrong."},

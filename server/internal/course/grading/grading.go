@@ -50,8 +50,10 @@ type Result struct {
 
 	Finding    *lockcheck.Finding // the requirement or the TTL that Run violates, or nil
 	Unverified *Unverified        // why the check could not be judged, or nil
+	Repeat     *Repeat            // the job that a client did twice although it has only one, or nil
 
-	runaway bool // the program was still running when a limit ended the run
+	failsAlone bool // the lock check could not start, because a single client fails
+	runaway    bool // the program was still running when a limit ended the run
 }
 
 // DidNotRun reports whether the program did not compile or was stopped.
@@ -105,7 +107,7 @@ func grade(play Player, check lesson.Check, source string, budget int) (Result, 
 		result, err = sweep(play, check, result, budget)
 	}
 	if err == nil && result.Events == nil {
-		return cutShort(play, result)
+		return cutShort(play, check, result)
 	}
 	return result, err
 }
@@ -117,8 +119,10 @@ func judge(play Player, check lesson.Check, r run.Run, mayThrow []string) (Resul
 		return result, err
 	}
 	result.Problem = firstProblem(result.Events, mayThrow)
-	result.runaway = result.Problem != nil && result.Events[len(result.Events)-1].Why != trace.EndNothingLeft
-	result.Passed = result.Problem == nil && (check.Goal == nil || check.Goal.Met(result.Events))
+	result.Repeat = firstRepeat(check, result.Events)
+	faulty := result.Problem != nil || result.Repeat != nil
+	result.runaway = faulty && result.Events[len(result.Events)-1].Why != trace.EndNothingLeft
+	result.Passed = !faulty && (check.Goal == nil || check.Goal.Met(result.Events))
 	if result.Passed && check.TTL > 0 {
 		result = result.withTTL(check.TTL)
 	}
@@ -130,7 +134,7 @@ const cutoff = trace.Time(2 * trace.Minute)
 
 // cutShort plays the start of a run that exceeded the time limit, so that a timer that
 // never stops has a replay. It returns any other result as it is.
-func cutShort(play Player, result Result) (Result, error) {
+func cutShort(play Player, check lesson.Check, result Result) (Result, error) {
 	if result.Problem.Kind != run.ProgramTimeLimit {
 		return result, nil
 	}
@@ -148,6 +152,7 @@ func cutShort(play Player, result Result) (Result, error) {
 		return result, err
 	}
 	short.Problem, short.runaway = cmp.Or(short.Problem, &Problem{Kind: Unfinished}), true
+	short.Repeat = firstRepeat(check, short.Events)
 	return short, nil
 }
 

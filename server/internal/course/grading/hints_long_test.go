@@ -19,17 +19,16 @@ func ifOwner(command string) string {
 // hints say and nothing more, so they take nothing from the sample solution.
 var fromHints = map[string][]string{
 	"write-acquire": {
-		"while (await redis.get(key)) await sleep(300);\nawait redis.set(key, token);",
-		"while ((await redis.set(key, token, { NX: true, PX: 5000 })) === null) await sleep(300);",
+		"while (await client.get(key)) await sleep(300);\nawait client.set(key, token);",
+		"while ((await client.set(key, token, { NX: true, PX: 5000 })) === null) await sleep(300);",
 	},
 	"write-release": {
-		"await redis.del(key);", "await redis.eval(" + ifOwner("'del', KEYS[1]") + ", { keys: [key], arguments: [token] });",
+		"await client.del(key);", "await client.eval(" + ifOwner("'del', KEYS[1]") + ", { keys: [key], arguments: [token] });",
 	},
 	"write-watchdog": {
-		"\nawait work();", `
-const timer = setInterval(() => redis.eval(` + ifOwner("'pexpire', KEYS[1], 3000") + `, { keys: [key], arguments: [token] }), 1000);
-await work();
-clearInterval(timer);`,
+		"\nawait work();\nawait release(client, key, token);", `
+const timer = setInterval(() => client.eval(` + ifOwner("'pexpire', KEYS[1], 3000") + `, { keys: [key], arguments: [token] }), 1000);
+try { await work(); } finally { clearInterval(timer); await release(client, key, token); }`,
 	},
 	"write-redlock": {
 		"  const replies", "  const before = performance.now();\n  const replies",
@@ -39,9 +38,9 @@ clearInterval(timer);`,
   return false;`,
 	},
 	"write-fencing": {
-		"while (!(await redis.set(key, token, { NX: true, PX: 5000 }))) {", `let fence;
+		"while (!(await client.set(LOCK, owner, { NX: true, PX: ttl }))) {", `let fence;
 const ACQUIRE = "if redis.call('set', KEYS[1], ARGV[1], 'NX', 'PX', 5000) then return redis.call('incr', KEYS[2]) end";
-while (!(fence = await redis.eval(ACQUIRE, { keys: [key, "fence:{report}"], arguments: [token] }))) {`,
+while (!(fence = await client.eval(ACQUIRE, { keys: [LOCK, COUNTER], arguments: [owner] }))) {`,
 		"await work();", "await work({ fence });",
 	},
 	"write-database-token": {
@@ -92,7 +91,6 @@ while (!(fence = await redis.eval(ACQUIRE, { keys: [key, "fence:{report}"], argu
 		"await redis.eval(" + ifOwner("'set', KEYS[2], ARGV[2], 'EX', 60") + ", { keys: [`lease:${key}`, cacheKey], arguments: [token, String(row.value)] });",
 	},
 	"stop-the-stampede": {
-		"{ db }", "{ db, sleep }",
 		"  return JSON.parse(hit ?? (await rebuild(key)));", `  if (hit !== null) return JSON.parse(hit);
   if (!(await redis.set("lock:" + key, "1", { NX: true, PX: 1000 }))) {
     await sleep(50);

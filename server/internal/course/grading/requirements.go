@@ -63,6 +63,7 @@ func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, 
 		}
 	}
 	blockOnCaughtBug(results)
+	blockPrevented(results)
 	return results, nil
 }
 
@@ -78,7 +79,7 @@ func (g *Grader) GradeCheck(ctx context.Context, play Player, check lesson.Check
 
 // Unverified says why a check did not pass although nothing showed that it fails.
 type Unverified struct {
-	Requirement lockcheck.ID   // empty for a check of the TTL
+	Requirement lockcheck.ID   // empty for a check of the TTL, and perhaps if Blocked
 	Reason      lockcheck.Text // zero if the lock lacks what the check is about
 	Blocked     bool           // another check of the exercise failed in a way that kept this one from being judged
 }
@@ -120,6 +121,7 @@ func (v *lockVerdict) result(requires []lockcheck.ID) Result {
 		return result
 	case v.failed != nil:
 		result.Unverified = &Unverified{Requirement: requires[0], Reason: v.failed.Reason}
+		result.failsAlone = true
 		return v.withFinding(result, lockcheck.Finding{Position: v.failed.Position, Replay: v.failed.Replay})
 	}
 	for _, f := range v.report.Findings {

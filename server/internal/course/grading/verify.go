@@ -66,6 +66,8 @@ func failureText(check lesson.Check, r *Result) string {
 	switch f, u := r.Finding, r.Unverified; {
 	case r.Problem != nil:
 		return problemText(r.Problem)
+	case r.Repeat != nil:
+		return fmt.Sprintf("%s repeats its job, which one_job forbids", r.Repeat.Again.Who)
 	case f != nil && f.ID != "":
 		return fmt.Sprintf("line %d violates %s; lockstep check explains why", f.Line, f.ID)
 	case u != nil && u.Requirement == "":

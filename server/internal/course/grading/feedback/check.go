@@ -78,11 +78,11 @@ func explainCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *
 
 // WhyUnverified says why a check could not be judged.
 func WhyUnverified(c phrase.Catalog, u *grading.Unverified) string {
-	if u.Requirement == "" {
-		return c.Say("grading.no-lock")
-	}
 	if u.Blocked {
 		return c.Say("grading.blocked")
+	}
+	if u.Requirement == "" {
+		return c.Say("grading.no-lock")
 	}
 	reason := u.Reason.In(c)
 	if reason == "" {

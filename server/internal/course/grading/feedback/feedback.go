@@ -45,6 +45,9 @@ func Explain(c phrase.Catalog, g *goal.Goal, result grading.Result) *Feedback {
 	if e := x.failureOf(result.Problem); e != nil && !x.ranForever(e) {
 		found, x.failed = append(found, x.failure(e)), e
 	}
+	if result.Repeat != nil {
+		found = append(found, x.repeat(result.Repeat))
+	}
 	if g != nil {
 		x.parts = g.Parts()
 	}
@@ -124,7 +127,10 @@ func (x *explainer) closest(misses []goal.Miss) finding {
 		if !m.Not && slices.ContainsFunc(misses, func(other goal.Miss) bool { return other.Not }) {
 			f.expected = cmp.Or(f.expected, goaltext.Words(x.c).Claim(m.Claim)) // the other claim is only an excuse
 		}
-		if steps > furthest || steps == furthest && f.event.T < best.event.T {
+		if m.Bound == "after" {
+			steps = -1 // acquiring the lock again would only have excused the other claim
+		}
+		if best.event == nil || steps > furthest || (steps == furthest && f.event.T < best.event.T) {
 			best, furthest = f, steps
 		}
 	}

@@ -3,9 +3,11 @@ package feedback
 import (
 	"slices"
 
+	"lockstep/server/internal/course/grading"
 	"lockstep/sim/because"
 	"lockstep/sim/goal"
 	"lockstep/sim/trace"
+	"lockstep/web/words"
 )
 
 // noWrite explains why a client's write never took effect. Fencing must reject one of two clients that
@@ -19,6 +21,11 @@ func (x *explainer) noWrite(who string) finding {
 	if s.Kind != because.SymptomRejected || rejection.Why != trace.WhyStaleNumber {
 		return x.describe(s)
 	}
+	for _, e := range x.events[rejection.Seq:] { // the last attempt is the one at which it stopped
+		if because.Refusal(e) && e.Who == who && e.Why == trace.WhyStaleNumber && e.Fence > rejection.Fence {
+			rejection = e
+		}
+	}
 	overlap := x.first(func(e *trace.Event) bool {
 		involved := e.Rule == trace.RuleMutualExclusion && (e.Who == who || e.With == who)
 		return involved && e.Seq < rejection.Seq && x.mustWrite(e.Who) && x.mustWrite(e.With)
@@ -27,7 +34,7 @@ func (x *explainer) noWrite(who string) finding {
 	if overlap == nil || retry != nil {
 		return x.describe(s)
 	}
-	s.Mistake = because.Mistake{}
+	s.Subject, s.Event, s.Mistake = rejection, rejection, because.Mistake{}
 	f := x.describe(s)
 	f.cause = x.say("token.no-retry", "who", who)
 	return f
@@ -56,4 +63,14 @@ func (x *explainer) rejection(e *trace.Event) finding {
 		}
 	}
 	return x.describe(x.review.Rejection(e))
+}
+
+// repeat explains that a client went on after its only job was done.
+func (x *explainer) repeat(r *grading.Repeat) finding {
+	key := "repeat.write"
+	if r.Done.Kind == trace.Read {
+		key = "repeat.paid"
+	}
+	actual := x.say(key, "who", r.Done.Who, "resource", r.Done.Resource, "t", words.RoundedTime(x.c, r.Done.T))
+	return finding{expected: x.say("one-job"), actual: actual, cause: x.say("repeat.fix"), event: r.Again}
 }

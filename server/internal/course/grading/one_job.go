@@ -1,0 +1,50 @@
+package grading
+
+import (
+	"lockstep/server/internal/course/checkopts"
+	"lockstep/server/lesson"
+	"lockstep/sim/resource"
+	"lockstep/sim/trace"
+)
+
+// Repeat shows that a client with one job went on after that job was done.
+type Repeat struct {
+	Done  *trace.Event // its accepted write, or its read of a paid invoice
+	Again *trace.Event // its next accepted write, or its next entry into the critical section
+}
+
+// firstRepeat returns the first repeat that a check forbids, or nil. A client may start again after a
+// rejection. It may also read a paid invoice again after a fault, which can make a release throw.
+func firstRepeat(check lesson.Check, events []trace.Event) *Repeat {
+	if !checkopts.Of(check).OneJob {
+		return nil
+	}
+	type progress struct {
+		wrote, sawPaid *trace.Event
+		rewrites       bool // it began another write, as opposed to the network repeating the first
+	}
+	clients, faultless := make(map[string]*progress), true
+	for _, c := range events[0].Clients {
+		clients[string(c.ID)] = new(progress)
+	}
+	for i := range events {
+		e := &events[i]
+		switch p := clients[e.Who]; {
+		case e.Kind == trace.Fault:
+			faultless = false
+		case p == nil:
+		case e.Kind == trace.Phase && e.Phase == trace.PhaseWrite:
+			p.rewrites = p.wrote != nil
+		case e.Kind == trace.Write && e.OK && e.Why == "":
+			if p.wrote != nil && (p.rewrites || faultless) {
+				return &Repeat{p.wrote, e}
+			}
+			p.wrote = e
+		case e.Kind == trace.Read && e.Value == resource.Paid:
+			p.sawPaid = e
+		case e.Kind == trace.Enter && p.sawPaid != nil && faultless:
+			return &Repeat{p.sawPaid, e}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,31 @@
+// fails: 1
+// says: refused the call
+// blames: db.get
+// Admit at most 10 calls per user in any second. `key` is the user.
+
+import { randomUUID } from "node:crypto";
+import { createClient } from "redis";
+import { db } from "lockstep";
+
+const redis = createClient().on("error", console.error);
+await redis.connect();
+
+const ADMIT = `
+local time = redis.call("time")
+local now = time[1] * 1000 + math.floor(time[2] / 1000)
+redis.call("zremrangebyscore", KEYS[1], "-inf", now - 1000)
+if redis.call("zcard", KEYS[1]) >= 10 then return 0 end
+redis.call("zadd", KEYS[1], now, ARGV[1])
+redis.call("pexpire", KEYS[1], 1000)
+return 1`;
+
+/** @param {import("lockstep").Request} request */
+export async function handle({ key }) {
+  const admitted = await redis.eval(ADMIT, {
+    keys: [`rate:${key}`],
+    arguments: [randomUUID()],
+  });
+  if (!admitted) 429; // The slip: return is missing.
+  await db.get(key); // the work that the limit protects
+  return 200;
+}
