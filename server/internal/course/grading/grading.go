@@ -120,6 +120,9 @@ func judge(play Player, check lesson.Check, r run.Run, mayThrow []string) (Resul
 	}
 	result.Problem = firstProblem(result.Events, mayThrow)
 	result.Repeat = firstRepeat(check, result.Events)
+	if result.Problem == nil && result.Repeat == nil && outlivesJob(check, result.Events) {
+		result.Problem = &Problem{Kind: Unfinished}
+	}
 	faulty := result.Problem != nil || result.Repeat != nil
 	result.runaway = faulty && result.Events[len(result.Events)-1].Why != trace.EndNothingLeft
 	result.Passed = !faulty && (check.Goal == nil || check.Goal.Met(result.Events))

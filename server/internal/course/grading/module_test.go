@@ -78,7 +78,7 @@ var moduleSubmissions = []submission{
 	wrong("trusting a late grant", 15, "", "both in the critical section", moduleAcquire, "redis.eval(ACQUIRE, args)", "    startLease(sent);", "    startLease(performance.now());"),
 
 	wrong("a fixed TTL in the renewal", 16, "RENEW", "instead of", "KEYS[1], ARGV[2]", "KEYS[1], 3000"),
-	wrong("a fixed interval", 16, "ACQUIRE", "nothing renewed it", "ttl / 4", "1000"),
+	wrong("a fixed interval", 16, "RENEW", "Shorten the renewal interval", "ttl / 4", "1000"),
 	wrong("waiting forever", 16, "", "did not throw", moduleBusy, "{}"),
 	wrong("giving up in silence", 16, "", "did not throw", moduleBusy, "return"),
 

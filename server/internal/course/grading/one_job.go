@@ -1,6 +1,8 @@
 package grading
 
 import (
+	"slices"
+
 	"lockstep/server/internal/course/checkopts"
 	"lockstep/server/lesson"
 	"lockstep/sim/resource"
@@ -47,4 +49,18 @@ func firstRepeat(check lesson.Check, events []trace.Event) *Repeat {
 		}
 	}
 	return nil
+}
+
+// outlivesJob reports whether a run without faults reached a limit after every client had done its
+// one job. The verdict allows that, because a service may use its lock forever.
+func outlivesJob(check lesson.Check, events []trace.Event) bool {
+	if !checkopts.Of(check).OneJob || events[len(events)-1].Why == trace.EndNothingLeft {
+		return false
+	}
+	for _, c := range events[0].Clients {
+		if !slices.ContainsFunc(events, func(e trace.Event) bool { return e.Kind == trace.Leave && e.Who == string(c.ID) }) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(events, func(e trace.Event) bool { return e.Kind == trace.Fault })
 }

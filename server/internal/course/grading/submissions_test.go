@@ -72,6 +72,7 @@ var submissions = map[string][]submission{
 		right("node-redis 5 options", "NX: true, PX: ttl", `condition: "NX", expiration: {type: "EX", value: 5}`),
 		right("ioredis", withIORedis("{ NX: true, PX: ttl }", `"EX", 5, "NX"`, "{ keys: [key], arguments: [token] }", "1, key, token")...),
 		right("retries with jitter", "sleep(300)", "sleep(500 + Math.random() * 500)"),
+		wrong("locking forever after the work", 1, "", "never exited", "await client.quit();", "for (;;) { await sleep(1000); if ("+setNX+") "+bareRelease+" }"),
 		wrong("no NX", 1, "client.set", "B overwrote A’s key", "NX: true, ", ""),
 		wrong("no await", 1, "client.set", "await is probably missing", "await client.set", "client.set"),
 		wrong("no await with ioredis", 1, "client.set", "await is probably missing", withIORedis("await client.set", "client.set", "{ NX: true, PX: ttl }", `"EX", 5, "NX"`)...),
