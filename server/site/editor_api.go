@@ -37,6 +37,7 @@ func (a *editorAPI) register(mux *http.ServeMux) error {
 	for _, lang := range phrase.Languages {
 		mux.Handle("POST /"+lang+"/code", a.handler(a.submit))
 		mux.Handle("POST /"+lang+"/check", a.handler(a.checker.check))
+		mux.Handle("POST /"+lang+"/missing-await", a.handler(a.exercises.findAwait))
 	}
 	return nil
 }
@@ -49,6 +50,7 @@ type programRequest struct {
 	Driver  string  `json:"driver"`  // the user's driver, or "" to generate one if the program needs it
 	Known   string  `json:"known"`   // if Source is nil: the driver that the page already shows
 	Fencing *bool   `json:"fencing"` // whether the resource checks tokens; nil to keep the link's setting
+	Failed  int     `json:"failed"`  // in a search for a missing await: the index of the check that failed
 }
 
 // programAction handles a valid request from the editor page x.
@@ -97,7 +99,7 @@ func (a *editorAPI) answer(w http.ResponseWriter, r *http.Request, action progra
 		return refuse("busy"), http.StatusTooManyRequests
 	case errors.Is(err, context.DeadlineExceeded):
 		return refuse("busy"), http.StatusServiceUnavailable
-	case invalid || errors.Is(err, errNoCheck) || errors.Is(err, run.ErrLink) || errors.Is(err, run.ErrVersion):
+	case invalid || errors.Is(err, errNoCheck) || errors.Is(err, errNoAttempt) || errors.Is(err, run.ErrLink) || errors.Is(err, run.ErrVersion):
 		return programReply{Problem: describeProblem(c, &grading.Problem{Kind: "request", Message: err.Error()})}, http.StatusBadRequest
 	case r.Context().Err() == nil:
 		a.log.Error("site: cannot run a program", "err", err)

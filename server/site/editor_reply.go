@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/analysis/diagnosis"
 	"lockstep/server/internal/checking/lockcheck/output"
+	"lockstep/server/internal/course/awaitsearch"
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/course/modulecall"
 	"lockstep/sim/because"
@@ -33,6 +34,8 @@ type programReply struct {
 	Fencing string          `json:"fencing,omitempty"` // see fencingSwitch
 	Suspect bool            `json:"suspect,omitempty"` // the data was damaged without any fault
 	Probe   bool            `json:"probe,omitempty"`   // the link is a replay from a check
+
+	Await *awaitsearch.Fix `json:"await,omitempty"` // see findAwait
 }
 
 type programRun struct {

@@ -186,4 +186,17 @@ func TestEditorRunsAHandler(t *testing.T) {
 	if !submit(t, s, exercise, programRequest{Source: new(sharedHandler)}, http.StatusOK).Solved {
 		t.Error("the solution fails")
 	}
+
+	const search = "/en/missing-await?exercise=burst/share"
+	slip := strings.Replace(sharedHandler, "(await (row ??= db.get(key)))", "(load(key))", 1) + "const load = (key) => (row ??= db.get(key));"
+	if fix := submit(t, s, search, programRequest{Source: &slip}, http.StatusOK).Await; fix == nil || fix.Line != 3 {
+		t.Errorf("the missing await: got %+v, want line 3", fix)
+	}
+	if reply := submit(t, s, exercise, programRequest{Source: &slip}, http.StatusOK); reply.Solved || reply.Await != nil {
+		t.Errorf("the search changed the grade: %+v", reply)
+	}
+	for _, request := range []programRequest{{}, {Source: &slip, Failed: -1}, {Source: &slip, Failed: 2}} {
+		submit(t, s, search, request, http.StatusBadRequest)
+	}
+	submit(t, s, "/en/missing-await", programRequest{Source: &slip}, http.StatusBadRequest)
 }

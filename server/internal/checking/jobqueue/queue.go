@@ -36,6 +36,8 @@ type Queue struct {
 	browsers  map[caller.ID]bool
 	addresses map[string]int // the number of running jobs
 	placed    time.Time      // when the tickets' places were assigned
+
+	optional map[*ticket]context.CancelCauseFunc // the running jobs of DoIfSpare
 }
 
 type ticket struct {
@@ -52,6 +54,7 @@ func New(workers int) *Queue {
 	return &Queue{
 		cache: newCache(), maxRunningPerAddress: share, maxRunning: busyAddresses * share,
 		browsers: make(map[caller.ID]bool), addresses: make(map[string]int),
+		optional: make(map[*ticket]context.CancelCauseFunc),
 	}
 }
 
@@ -82,6 +85,11 @@ func Do[T any](ctx context.Context, q *Queue, key Key, job Job[T]) (result T, er
 	if cached() { // an identical job was ahead
 		return result, nil
 	}
+	return runAdmitted(ctx, q, key, job)
+}
+
+// runAdmitted runs a job whose turn it is, and caches its result.
+func runAdmitted[T any](ctx context.Context, q *Queue, key Key, job Job[T]) (T, error) {
 	ctx, cancel := context.WithTimeout(context.WithValue(ctx, admittedKey{}, true), jobTimeout)
 	defer cancel()
 	result, repeatable, err := job(ctx)
@@ -131,6 +139,11 @@ func (q *Queue) enter(from caller.ID, units int) *ticket {
 	}
 	q.waiting = slices.Insert(q.waiting, at, t)
 	q.dispatch()
+	if len(q.waiting) > 0 {
+		for _, cancel := range q.optional {
+			cancel(ErrSkipped)
+		}
+	}
 	for i := q.excess(); i >= 0; i = q.excess() {
 		q.decide(i, ErrFull)
 	}
@@ -144,6 +157,7 @@ func (q *Queue) leave(t *ticket) {
 	if i := slices.Index(q.waiting, t); i >= 0 {
 		q.waiting = slices.Delete(q.waiting, i, i+1)
 	} else if <-t.ready == nil {
+		delete(q.optional, t)
 		delete(q.browsers, t.from)
 		if q.addresses[t.from.Client]--; q.addresses[t.from.Client] == 0 {
 			delete(q.addresses, t.from.Client)

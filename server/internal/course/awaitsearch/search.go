@@ -1,0 +1,88 @@
+// Package awaitsearch finds a missing await in a failed exercise by experiment. It inserts one at
+// each unawaited call in turn, and reports it only if the whole exercise then passes. It never
+// guesses which calls return promises, and it changes no grade.
+package awaitsearch
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"lockstep/server/internal/course/grading"
+	"lockstep/server/internal/course/modulecall"
+	"lockstep/server/lesson"
+	"lockstep/sim/run"
+)
+
+// The limits of one search, which docs/editor.md lists.
+const (
+	maxTrials = 64 // replays of the failed check
+	maxGrades = 3  // grades of the whole exercise
+	timeLimit = 20 * time.Second
+)
+
+// Fix is an await with which every check passes.
+type Fix struct {
+	Line int    `json:"line"`
+	Code string `json:"code"` // the changed lines
+}
+
+// Grader judges the trials, as [grading.Grader] does.
+type Grader interface {
+	GradeCheck(context.Context, grading.Player, lesson.Check, string) (grading.Result, error)
+	Grade(context.Context, grading.Player, []lesson.Check, string) ([]grading.Result, error)
+}
+
+// Search describes a failed attempt at an exercise.
+type Search struct {
+	Grader    Grader
+	NewPlayer func(context.Context) grading.Player // its runs must end with the context
+	Checks    []lesson.Check
+	Failed    int // the index of a check that Source fails
+	Source    string
+}
+
+// Run returns the first await that solves the exercise, or nil, and reports whether a second search
+// would agree. If it runs out of time, it returns [context.DeadlineExceeded].
+func (s Search) Run(ctx context.Context) (*Fix, bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeLimit)
+	defer cancel()
+	return s.try(ctx)
+}
+
+func (s Search) try(ctx context.Context) (*Fix, bool, error) {
+	play, check, code := s.NewPlayer(ctx), s.Checks[s.Failed], s.Source
+	if check.Caller != nil {
+		code, _ = modulecall.Split(code) // the rest never runs
+	}
+	calls, grades, repeatable := unawaitedCalls(code), 0, true
+	for _, c := range calls[:min(len(calls), maxTrials)] {
+		if grades == maxGrades || ctx.Err() != nil {
+			break
+		}
+		source, fix := c.awaitIn(s.Source)
+		trial, err := s.Grader.GradeCheck(ctx, play, check, source)
+		if err != nil {
+			return nil, false, err
+		}
+		if !trial.Passed {
+			repeatable = repeatable && !stopped(trial)
+			continue
+		}
+		grades++
+		results, err := s.Grader.Grade(ctx, play, s.Checks, source)
+		if err != nil {
+			return nil, false, err
+		}
+		if grading.FirstFailure(results) < 0 {
+			return &fix, true, nil
+		}
+		repeatable = repeatable && !slices.ContainsFunc(results, stopped)
+	}
+	return nil, repeatable, ctx.Err()
+}
+
+// stopped reports whether a worker ended a trial, which depends on the server's load.
+func stopped(r grading.Result) bool {
+	return r.Problem != nil && (r.Problem.Kind == run.ProgramTimeLimit || r.Problem.Kind == run.ProgramMemoryLimit)
+}
