@@ -57,7 +57,7 @@ func (x *editorView) Rebased(text template.HTML) template.HTML {
 func (x *editorView) Checkable() bool { return x.Exercise == nil && !x.Traffic }
 
 func (e *editorPages) register(mux *http.ServeMux) error {
-	t, err := parseTemplates("play.html", "challenge.html", "editor.html")
+	t, err := parseTemplates("play.html", "challenge.html", "editor.html", "exercise.html")
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 	"lockstep/server/internal/course/grading/feedback"
 	"lockstep/server/lesson"
 	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
@@ -33,12 +34,15 @@ type checkResult struct {
 	Run       *programRun   `json:"run,omitempty"`       // the run, which opens at the time of the failure
 }
 
+// maxNoteBytes is about two lines of the editor. Only the card shows a longer cause.
+const maxNoteBytes = 160
+
 // checkFailure describes the actual result of a failed check.
 type checkFailure struct {
 	Actual string `json:"actual"`
 	Cause  string `json:"cause,omitempty"`
 	Line   int    `json:"line,omitempty"`
-	Note   string `json:"note"` // what the line did wrong
+	Note   string `json:"note"` // the short form, which the editor shows at the line
 	Time   string `json:"time"`
 	Where  string `json:"where"` // the line and the time, in words
 }
@@ -123,7 +127,9 @@ func describeExerciseCheck(library *scenario.Library, c phrase.Catalog, check le
 		Actual: f.Actual, Cause: f.Cause, Line: f.Line, Note: f.Actual, Time: time,
 		Where: c.Say(where, "line", strconv.Itoa(f.Line), "t", time),
 	}
-	if result.Finding == nil && f.Cause != "" { // a missed goal is only the consequence
+	if p := result.Problem; p != nil && p.Kind == trace.FailException && p.Line == f.Line {
+		described.Failure.Note = p.Message
+	} else if result.Finding == nil && f.Cause != "" && len(f.Cause) <= maxNoteBytes { // a missed goal is only the consequence
 		described.Failure.Note = f.Cause
 	}
 	return described

@@ -73,7 +73,11 @@ func (f *figure) updateTimeline(s *trace.State) *timechart.View {
 	if f.labels[0] != "" {
 		view.Other = f.chartOf(&t.other, f.controller.ComparedRun(), frame)
 	}
-	view.Lanes = requested || s.HasTraffic() && depiction.Choose(s.History[0], string(detail)).Charted
+	charted := s.HasTraffic() && depiction.Choose(s.History[0], string(detail)).Charted
+	if f.stageView != nil && (t.view == nil || t.view.Chart != view.Chart) {
+		f.root.Call("toggleAttribute", "data-charted", charted)
+	}
+	view.Lanes = requested || charted
 	switch {
 	case !view.Lanes:
 	case f.guide != nil && f.guide.details:

@@ -80,7 +80,7 @@ func TestEditorFromALesson(t *testing.T) {
 	}
 	p.run(eval[string](p.tab, `document.getElementById("program").dataset.solution`) + "// mine")
 	p.waitText("#program-solved", "All checks passed")
-	p.follow("#program-solved a")
+	p.follow("#exercise-continue")
 	p.wait(`document.querySelector(".exercise .reply").textContent !== ""`)
 }
 

@@ -19,6 +19,10 @@ func TestFailedExerciseOpensAtItsMistake(t *testing.T) {
 
 	const failed = ".program-checks [aria-current=true]"
 	p.wait(`document.querySelector("` + failed + `")?.dataset.state === "failed"`)
+	if p.visible(".program-checks") {
+		t.Error("the checks are not folded")
+	}
+	p.activate("#checks-fold")
 	for _, text := range []string{"Expected: only the owner can release", "Actual: A deletes B’s lock", "Line 16, at 5.360"} {
 		p.waitText(failed, text)
 	}
@@ -45,10 +49,6 @@ func TestFailedExerciseOpensAtItsMistake(t *testing.T) {
 	p.wait(codeMirrorJS + `.activeElement?.matches(".cm-content")`)
 
 	// Selecting a passed check shows the verdict of its run instead of a failure message.
-	if p.visible(".program-checks [data-state=passed]") {
-		t.Error("the passed checks are not folded")
-	}
-	p.activate("#checks-fold")
 	p.activate(".program-checks [data-state=passed]")
 	p.wait(`document.getElementById("exercise-failure").hidden && document.querySelector("[data-part=verdict]").checkVisibility()`)
 
@@ -68,13 +68,14 @@ func TestAnExerciseStartsQuietlyAndStatesACauseOnce(t *testing.T) {
 	if len(controls) > 8 {
 		t.Errorf("%d controls before the first run: %q", len(controls), controls)
 	}
-	p.clickOn(".exercise-help > summary")
+	p.clickOn("#help-fold")
 	for _, selector := range []string{"[data-hint]", "[data-explore]", "#program-reset", "#program-solution"} {
 		if !p.becomesVisible(selector) {
 			t.Errorf("%s is not among the hints and tools", selector)
 		}
 	}
 	p.activate("#program-run")
+	p.activate("#checks-fold")
 	p.waitText(".program-checks", "Same cause")
 	report := eval[string](p.tab, `document.querySelector(".program-checks").textContent`)
 	if strings.Count(report, "Actual:") != 1 || strings.Count(report, "Same cause") != 2 || strings.Contains(report, "timely-renewal") {

@@ -61,7 +61,7 @@ interface ExerciseFailure {
   actual: string;
   cause?: string;
   line?: number;
-  /** What the line did wrong. */
+  /** The short form, to show at the line. */
   note: string;
   time: string;
   where: string;
@@ -84,6 +84,10 @@ interface ProgramReply {
   console?: { time: string; client: string; level: string; text: string; line?: number }[];
   checks?: ExerciseCheck[];
   solved?: boolean;
+  /** The index of the check whose run this is. */
+  shown?: number;
+  /** From POST /LANG/missing-await: the changed line with which every check passes. */
+  await?: { line: number; code: string };
   driver?: ProgramDriver;
   check?: CheckReport;
   notes?: CheckNote[];

@@ -22,6 +22,7 @@ interface ViewerState {
   replay?: ""; // written whenever a replay starts
   tab?: string; // the open view
   branched?: ""; // the run is not the scenario's default
+  charted?: ""; // the run has no animation, so its picture is always a chart
   comparing?: ""; // two runs are shown
   upgraded?: ""; // the link came from an earlier release
   shop?: string; // the shop's setup

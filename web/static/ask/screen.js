@@ -1,6 +1,6 @@
 // Reads the task on screen for the Ask panel, and what the learner has done in it. It reports only
 // what the page shows, so it never reads an answer key, a hint or a sample solution.
-import { all } from "../../lib/dom.js";
+import { all, byId } from "../../lib/dom.js";
 import { emit } from "../../lib/events.js";
 import { stateOf } from "../../lib/figure.js";
 
@@ -195,7 +195,7 @@ function readEditor(program) {
   }
   const checks = all(".program-checks > li > button", program).map(parts);
   const graded = checks.some((row) => row.length > 1);
-  const solved = shownTexts(program, "#program-solved");
+  const solved = program.querySelector("#program-grade[data-solved]") ? [lineOf(byId("exercise-passed")), lineOf(byId("exercise-after"))] : [];
   const text = [lineOf(program.querySelector("h1")), textOf(instructions)].join("\n");
   return { ...detail, task: { kind: "exercise", open: solved.length === 0, text, feedback: graded ? [...solved, ...checks.map((row) => row.join(": "))] : [] } };
 }

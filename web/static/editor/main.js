@@ -54,11 +54,15 @@ const exercise = page.progress ? await importAsset(page.exerciseModule) : undefi
 const checks = exercise?.createChecks({
   open(replay, code) {
     openRun(replay, code, false);
+    refresh();
     reveal("program-picture");
   },
   focus: (line) => editor.focus(line),
   reveal: (line) => editor.reveal(line),
+  refresh,
 });
+
+const problemId = checks ? "program-picture" : "program-problem";
 
 /** @typedef {Pick<ProgramReply, "source" | "driver">} Code A program and its driver. */
 
@@ -154,7 +158,7 @@ const isCurrent = (code) => (
 /** Shows findings and notes at their lines, unless the code has changed since. */
 function showMarks() {
   /** @type {(SourceMark & CheckPosition)[]} */
-  const marks = checks?.render(shown.link, isCurrent) ?? [];
+  const marks = checks?.render(opening?.link ?? shown.link, isCurrent) ?? [];
   if (isCurrent(checked)) {
     marks.push(...report?.marks() ?? []);
     for (const { file, line, message } of checked.notes ?? []) marks.push({ file, line, severity: "note", text: message });
@@ -191,10 +195,8 @@ function refresh(followLine = false) {
   }), followLine);
 }
 
-/** @param {ProgramReply} reply */
-function showResults(reply) {
-  results = reply;
-  const { problem, console: output = [] } = reply;
+/** @param {ProgramProblem | undefined} problem */
+function showProblem(problem) {
   const inDriver = problem?.file === "driver";
   const box = byId("program-problem");
   box.replaceChildren();
@@ -211,7 +213,15 @@ function showResults(reply) {
     if (problem.advice) box.append(create("p", {}, problem.advice));
     if (problem.syntax && report) box.append(/** @type {HTMLTemplateElement} */ (byId("other-languages")).content.cloneNode(true));
   }
-  if (reply.source === editor.text()) editor.showProblem(inDriver ? undefined : problem, output);
+}
+
+/** @param {ProgramReply} reply */
+function showResults(reply) {
+  results = reply;
+  const { problem, console: output = [] } = reply;
+  const inDriver = problem?.file === "driver";
+  if (!checks) showProblem(problem); // an exercise has its card
+  if (reply.source === editor.text()) editor.showProblem(inDriver || checks ? undefined : problem, output);
   else editor.showProblem();
   driver?.editor().showProblem(inDriver && isCurrent(reply) ? problem : undefined);
   if (report) showFencing(reply.fencing);
@@ -236,8 +246,9 @@ function showFencing(state) {
  * @param {boolean} requested Whether the user pressed Check, as opposed to opening the page.
  */
 function showGrade(reply, requested) {
-  checks?.show(reply);
-  if (!reply.source || reply.source === page.solution || !(requested || reply.solved)) return;
+  const sample = normalize(reply.source).trim() === page.solution.trim();
+  checks?.show(reply, sample);
+  if (!reply.source || sample || !(requested || reply.solved)) return;
   if (reply.solved) save(page.progress, "yes");
   /** @type {TaskAttempt} */
   const detail = { challenge: page.draft.replace("exercise=", ""), source: reply.source, met: Boolean(reply.solved) };
@@ -348,12 +359,12 @@ async function run(requested, options) {
   if (reply.run) {
     ownLink = reply.run.link;
     probing = false;
-    openRun(reply.run, reply, requested && !reply.problem && !reply.checks);
+    openRun(checks?.run() ?? reply.run, reply, requested && !reply.problem && !reply.checks);
   }
   refresh();
   if (requested && reply.suspect && !isCurrent(checked)) check(false); // for the line that is to blame
   else if (requested && reply.console && reply.driver === undefined && report) reveal("program-console");
-  if (requested) reveal(reply.problem ? "program-problem" : reply.checks ? "program-grade" : "program-picture");
+  if (requested) reveal(reply.problem ? problemId : "program-picture");
 }
 
 /** @param {boolean} requested Whether the user pressed Check. Otherwise the picture and the console stay. */
@@ -394,13 +405,16 @@ function playReplay(replay, fromStart) {
 async function runToSearch() {
   if (isCurrent(shown) && !probing) return shown.link;
   await run(false);
-  if (!results.run) reveal("program-problem");
+  if (!results.run) reveal(problemId);
   return results.run?.link;
 }
 
-/** @param {string} id */
+/**
+ * Scrolls an element into view. In one column, an exercise's result takes the whole window.
+ * @param {string} id
+ */
 function reveal(id) {
-  byId(id).scrollIntoView({ block: "nearest" });
+  byId(id).scrollIntoView({ block: checks && byId(id).offsetLeft === 0 ? "start" : "nearest" });
 }
 
 /** @param {boolean} playing */
@@ -457,8 +471,9 @@ if (report) {
   byId("program-check").onclick = () => check(true);
   byId("fencing-switch").onchange = ({ target }) => run(false, { fencing: /** @type {HTMLInputElement} */ (target).checked });
 }
-byId("program").addEventListener("keydown", (event) => {
+(checks ? document.body : byId("program")).addEventListener("keydown", (event) => {
   if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+  if (event.target instanceof Element && event.target.closest("dialog, .ask-panel")) return;
   event.preventDefault();
   event.stopPropagation();
   if (report && !event.shiftKey) check(true);

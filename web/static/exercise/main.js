@@ -1,37 +1,27 @@
-// The checks of an exercise. While the picture shows a failed check, its explanation replaces
-// the run's verdict, which is about the data rather than the check's goal.
-import { byId, downloadFile } from "../../lib/dom.js";
+// The grade of an exercise. It keeps the bar, the card and the marked line in step with the picture.
+import { byId } from "../../lib/dom.js";
 import { stateOf } from "../../lib/figure.js";
+import { createBar } from "./bar.js";
+import { explain, showCard, showCheckName } from "./card.js";
+import { offerDownload } from "./download.js";
+
+/** A day in microseconds. The viewer opens any shorter run at its end. */
+const endOfRun = 86_400e6;
 
 /**
- * Returns the index of the first check that failed for the same cause as check i, or else i.
- * @param {ExerciseCheck[]} checks
- * @param {number} i
+ * Asks the server whether one more await would solve the exercise.
+ * @param {ProgramReply} graded
+ * @param {AbortSignal} signal
+ * @returns {Promise<ProgramReply["await"]>}
  */
-function firstWithCause(checks, i) {
-  /** @param {ExerciseCheck | undefined} check */
-  const causeOf = (check) => check?.failure && `${check.failure.line} ${check.failure.cause ?? check.failure.actual}`;
-  const cause = causeOf(checks[i]);
-  return cause ? checks.findIndex((check) => causeOf(check) === cause) : i;
-}
-
-/**
- * Offers the part of a solution above the starter's line "// End of NAME.mjs", if it has one.
- * The file keeps the starter's opening comment, which states its limits.
- * @param {() => string} solution
- */
-function offerDownload(solution) {
-  const starter = /** @type {HTMLTextAreaElement} */ (byId("program-source")).defaultValue;
-  const [marker, file] = starter.match(/^\/\/ End of ([\w-]+\.m?js)\b/m) ?? [];
-  if (!marker || !file) return;
-  const limits = starter.match(/^(\/\/.*\n)*/)?.[0] ?? "";
-  const button = byId("program-download");
-  button.hidden = false;
-  button.textContent = button.textContent?.replace("{file}", file) ?? file;
-  button.onclick = () => {
-    const code = solution().replaceAll("\r\n", "\n").split(marker)[0].replace(limits, "").trim();
-    downloadFile(file, "text/javascript", `${limits}\n${code}\n`);
-  };
+async function findAwait({ source, shown, checks, solved, problem }, signal) {
+  if (!checks || solved || problem?.syntax) return undefined;
+  try {
+    const reply = await lockstepProgress.postQueued(`missing-await${location.search}`, { source, failed: shown }, { signal });
+    return reply.await;
+  } catch {
+    return undefined; // the grade's own explanation stays
+  }
 }
 
 /**
@@ -39,106 +29,123 @@ function offerDownload(solution) {
  * @param {(run: ProgramRun, code: ProgramReply) => void} page.open Opens a run at its moment.
  * @param {(line: number) => void} page.focus Moves the cursor to a line.
  * @param {(line: number) => void} page.reveal Scrolls a line into view.
+ * @param {() => void} page.refresh Calls `render`.
  */
-export function createChecks({ open, focus, reveal }) {
-  const words = /** @type {Record<string, string>} */ (byId("program-grade").dataset);
-  const buttons = [...byId("program-grade").querySelectorAll(/** @type {"button"} */ ("li > button"))];
-  const fold = byId("checks-fold"); // hides all but the checks that need attention
-  /** @type {ProgramReply} The last graded submission. */
+export function createChecks({ open, focus, reveal, refresh }) {
+  const stage = byId("stage");
+  const bar = createBar(replay);
+  /** @type {ProgramReply} The last submission's result. */
   let graded = {};
-  /** @type {ExerciseCheck | undefined} The check in the picture. */
-  let selected;
+  /** @type {"solved" | "sample" | undefined} */
+  let pass;
+  let pending = false;
+  /** The index of the check in the picture, or -1. */
+  let selected = -1;
+  /** @type {string | undefined} The run in the picture. */
+  let shownLink;
+  /** @type {string | undefined} The run that stayed in the picture because the result has none. */
+  let leftOver;
+  /** @type {ReturnType<typeof explain>} */
+  let failure;
+  let search = new AbortController();
 
-  /** @param {ExerciseCheck | undefined} check */
-  function replay(check) {
-    if (check?.run) open(check.run, graded);
+  /** @param {number} index */
+  function runOf(index) {
+    const run = graded.checks?.[index]?.run;
+    return run && pass ? { ...run, at: endOfRun } : run;
   }
 
-  /** @param {ExerciseFailure | undefined} failure */
-  function explain(failure) {
-    byId("exercise-failure").hidden = !failure;
-    byId("exercise-actual").textContent = failure?.actual ?? "";
-    byId("exercise-cause").textContent = failure?.cause ?? "";
-    byId("exercise-line").textContent = words.line.replace("{n}", String(failure?.line));
-    byId("exercise-moment").textContent = words.moment.replace("{t}", String(failure?.time));
-    const line = failure?.line;
-    // The editor keeps its scroll position while it lays out the mark, so wait for that frame.
-    if (line) requestAnimationFrame(() => setTimeout(() => reveal(line)));
+  /** @param {number} index */
+  function replay(index) {
+    const run = runOf(index);
+    selected = index;
+    if (run) open(run, graded);
   }
 
-  buttons.forEach((button, i) => {
-    button.onclick = () => replay(graded.checks?.[i]);
-  });
+  /** Has the lanes label the command that failed the selected check. */
+  function showBlame() {
+    const check = graded.checks?.[selected];
+    const blame = check?.failure?.line ? `${check.failure.line} ${check.run?.at}` : "";
+    if (blame === (stateOf(stage).blame ?? "")) return;
+    stateOf(stage).blame = blame;
+    queueMicrotask(() => lockstepViewer.send("resized", stage));
+  }
+
   offerDownload(() => graded.source ?? "");
-  fold.onclick = () => fold.setAttribute("aria-expanded", String(fold.getAttribute("aria-expanded") !== "true"));
   byId("exercise-moment").onclick = () => replay(selected);
-  byId("exercise-line").onclick = () => focus(selected?.failure?.line ?? 1);
+  byId("exercise-line").onclick = () => focus(failure?.line ?? 1);
 
   return {
+    /** Returns the selected check's run, which opens at its failure or, after a pass, at its end. */
+    run: () => runOf(selected),
+
     /** @returns {FailedCheck | undefined} The check in the picture, if it failed. */
     failed() {
-      if (!selected?.failure) return undefined;
-      const { actual, cause, line } = selected.failure;
-      return { name: selected.reason, actual, cause, line, at: selected.run?.at };
+      const check = graded.checks?.[selected];
+      if (!check?.failure || !failure) return undefined;
+      const { actual, cause, line } = failure;
+      return { name: check.reason, actual, cause, line, at: check.run?.at };
     },
 
-    /** Replaces the results with a sign of progress, until `show` is called. */
+    /** Shows that the checks are running, until `show` is called. */
     wait() {
-      byId("program-grade").ariaBusy = "true";
-      byId("program-solved").hidden = true;
-      fold.textContent = words.pending;
-      for (const button of buttons) {
-        button.dataset.state = "pending";
-        button.firstElementChild?.replaceChildren(words.pending);
-      }
-    },
-
-    /** @param {ProgramReply} reply */
-    show(reply) {
-      graded = reply;
-      byId("program-grade").ariaBusy = null;
-      byId("code").classList.add("graded");
-      // A cause is stated once, and the other checks that it fails follow it.
-      const firsts = buttons.map((_, i) => firstWithCause(reply.checks ?? [], i));
-      const order = [...firsts.keys()].sort((a, b) => firsts[a] - firsts[b]);
-      byId("program-grade").querySelector("ol")?.append(...order.flatMap((i) => buttons[i].parentElement ?? []));
-      buttons.forEach((button, i) => {
-        const repeated = firsts[i] !== i;
-        const { passed, unchecked, reason, failure, run } = reply.checks?.[i] ?? {};
-        const state = passed === undefined ? "" : passed ? "passed" : unchecked ? "unchecked" : "failed";
-        const details = repeated ? [] : [reason, failure && words.actual.replace("{what}", () => failure.actual), failure?.where];
-        button.disabled = !run;
-        button.dataset.state = state;
-        button.firstElementChild?.replaceChildren(repeated ? words.same : words[state] ?? "");
-        button.querySelectorAll("small").forEach((small, j) => small.replaceChildren(details[j] ?? ""));
-      });
-      const { some = "", none = "" } = fold.dataset;
-      fold.textContent = reply.checks ? some.replace("{n}", String(reply.checks.filter(({ passed }) => passed).length)) : none;
-      byId("program-solved").hidden = !reply.solved;
+      search.abort();
+      pending = true;
+      bar.wait();
+      refresh();
     },
 
     /**
-     * Follows the picture.
-     * @param {string | undefined} link The run that it shows.
+     * @param {ProgramReply} reply
+     * @param {boolean} sample Whether the code is the sample solution, which does not solve the exercise.
+     */
+    show(reply, sample) {
+      graded = reply;
+      pending = false;
+      failure = undefined;
+      pass = reply.solved ? (sample ? "sample" : "solved") : undefined;
+      selected = reply.shown ?? 0;
+      leftOver = shownLink;
+      if (reply.checks) reply.checks[selected].run ??= reply.run;
+      if (reply.run) stateOf(stage).lanes = "whole";
+      byId("code").classList.add("graded");
+      bar.show(reply.checks);
+
+      search = new AbortController();
+      findAwait(reply, search.signal).then((fix) => {
+        reply.await = fix;
+        if (fix) refresh();
+      });
+    },
+
+    /**
+     * Follows the picture and the editor.
+     * @param {string | undefined} link The run that the picture shows, or is about to.
      * @param {(code: ProgramReply) => boolean} isCurrent Reports whether the editor holds that code.
      * @returns {(SourceMark & CheckPosition)[]} The line to blame, unless the code has changed.
      */
     render(link, isCurrent) {
-      const shown = graded.checks?.filter(({ run }) => run && run.link === link) ?? [];
-      const check = shown.find(({ passed }) => !passed) ?? shown[0]; // checks can share a run
-      if (check !== selected) {
-        explain(check?.failure);
-        stateOf(byId("stage")).blame = check?.failure?.line ? `${check.failure.line} ${check.run?.at}` : ""; // the lanes label that command
-        queueMicrotask(() => lockstepViewer.send("resized", byId("stage")));
-      }
-      selected = check;
-      buttons.forEach((button, i) => {
-        button.ariaCurrent = String(check !== undefined && graded.checks?.[i] === check);
-      });
-      const { line, note = "" } = check?.failure ?? {};
-      const marks = line && isCurrent(graded) ? [{ file: "program", line, severity: /** @type {const} */ ("error"), text: note }] : [];
-      byId("exercise-line").hidden = marks.length === 0;
-      return marks;
+      shownLink = link;
+      leftOver ??= link; // the result came before the viewer had started
+      /** @param {number} index */
+      const isShown = (index) => link !== undefined && runOf(index)?.link === link;
+      const lead = graded.shown ?? 0;
+      selected = [selected, lead, ...bar.names.keys()].find(isShown) ?? -1; // checks can share a run
+      const subject = !graded.run && link === leftOver ? lead : selected;
+      const stale = pending || (Boolean(graded.source) && !isCurrent(graded));
+      const previous = failure;
+      failure = explain(graded, subject);
+
+      bar.render({ selected, solved: pass === "solved", stale });
+      showCard({ failure, pass: subject >= 0 ? pass : undefined, stale });
+      showCheckName(selected, bar.names[selected], graded.checks?.[selected]?.passed);
+      showBlame();
+
+      const { line, note = "" } = failure ?? {};
+      if (!line || !isCurrent(graded)) return [];
+      // The editor keeps its scroll position while it lays out the mark, so wait for that frame.
+      if (line !== previous?.line) requestAnimationFrame(() => setTimeout(() => reveal(line)));
+      return [{ file: "program", line, severity: "error", text: note }];
     },
   };
 }

@@ -37,7 +37,7 @@ export function setUpCard() {
   // These tools are not the viewer's commands, which close the menu by themselves.
   stage.querySelector(".panel-tools")?.addEventListener("click", () => document.getElementById("tools")?.hidePopover(), true);
 
-  // A failed check opens on its lanes, which show the whole cause at once. Playing it shows the animation.
+  // A check opens on its lanes, which show the whole run at once. Playing it shows the animation.
   const failure = document.querySelector(".check-replay");
   if (failure) {
     const chooseView = () => {
