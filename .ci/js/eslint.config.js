@@ -29,4 +29,6 @@ export default [
   { files: ["web/static/**"], ignores: ["**/*.test.*"], rules: { "no-restricted-syntax": ["error", ...untypedNames] } },
   { ignores: browserFiles, languageOptions: { globals: globals.node } },
   { files: ["**/*.test.*"], languageOptions: { globals: globals.node } },
+  // A starter declares the names that the learner's code will use.
+  { files: ["lessons/code/exercises/*/starter.mjs"], rules: { "no-unused-vars": "off" } },
 ];
