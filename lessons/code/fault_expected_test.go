@@ -31,7 +31,6 @@ var expectations = []expectation{
 	{"closed connection", exits, "exits", `streams/claim.mjs`},
 
 	{"outage", failsOpen, "fails-open", `do-you-need-redlock/cache.go do-you-need-redlock/cache.mjs`},
-	{"outage", leavesLock, "#key-stays", `using-a-library/mutex.mjs`},
 	{"outage", losesMessage, "at-most-once", `streams/pubsub.mjs`},
 	{"outage", exits, "exits", `streams/claim.mjs`},
 
@@ -41,15 +40,13 @@ var expectations = []expectation{
 		redisson/FencedStock.java redisson/FlashSale.java redisson/Locks.java redlock-in-five-steps/Redlock.java
 		redlock-in-five-steps/lock.mjs
 		releasing-safely/release.mjs run-once/once.shutdown.mjs shared-locks/semaphore.mjs the-first-lock/lock.go
-		the-first-lock/lock.mjs the-watchdog/watchdog.mjs using-a-library/charge.mjs using-a-library/mutex.mjs
-		using-a-library/using.mjs`},
+		the-first-lock/lock.mjs the-watchdog/watchdog.mjs using-a-library/charge.mjs using-a-library/using.mjs`},
 	{"lost reply", leavesLock, "skipped", `run-once/once.go run-once/once.mjs`},
 	{"lost reply", leavesLock, "unused", `cache-aside/lease.mjs`},
 	{"lost reply", exits, "exits", `streams/claim.mjs`},
 
 	{"late reply", leavesLock, "no-release", `the-first-lock/lock.go the-first-lock/lock.mjs`},
 	{"late reply", leavesLock, "skipped", `run-once/once.go`},
-	{"late reply", leavesLock, "#timeout", `using-a-library/mutex.mjs`},
 
 	{"failed work", leavesLock, "no-release", `
 		the-first-lock/FirstLock.java the-first-lock/lock.go the-first-lock/lock.mjs`},

@@ -47,6 +47,7 @@ test("the mutex stops waiting although the clock steps back", async (t) => {
   const { now } = Date;
   t.mock.method(Date, "now", () => now() - 3_600_000);
   await assert.rejects(waiting, /Acquire mutex .* timeout/);
+  assert.equal(await redis.get("mutex:held"), "another");
 });
 
 // A hash makes the renewal's GET fail with WRONGTYPE.

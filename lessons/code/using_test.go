@@ -72,3 +72,8 @@ func TestUsingInJavaScript(t *testing.T) {
 	t.Parallel()
 	runNode(t, "using.test.mjs", startServers(t, 3)...)
 }
+
+func TestMutexLeavesNoKeyAfterAStall(t *testing.T) {
+	t.Parallel()
+	runNode(t, "stall.test.mjs", startServers(t, 1)...)
+}

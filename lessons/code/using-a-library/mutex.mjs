@@ -2,6 +2,7 @@
 
 import { LostLockError, Mutex } from "redis-semaphore";
 import { connect } from "../shared/ioredis.mjs";
+import { RELEASE } from "../shared/release-script.mjs";
 
 const TIMEOUT = 1000;
 export const redis = connect({ commandTimeout: TIMEOUT, ...sentinel() });
@@ -44,7 +45,15 @@ export async function withLock(name, task, ttl = 10_000) {
     onLockLost: (err) => lost.abort(err), // the default throws
   });
   const start = performance.now();
-  await mutex.acquire();
+  try {
+    await mutex.acquire();
+  } catch (err) {
+    // A SET may still run, so queue a release behind it. Use EVAL: the
+    // library's EVALSHA fails if Redis has not seen the script.
+    const key = `mutex:${name}`;
+    await redis.eval(RELEASE, 1, key, mutex.identifier).catch(() => {});
+    throw err;
+  }
   // After a wait, the last SET was sent at most one timeout ago.
   mutex.countFrom(Math.max(start, performance.now() - TIMEOUT));
   try {
