@@ -9,6 +9,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -29,22 +30,25 @@ const (
 	jobPatience = 90 * time.Second
 )
 
-// jobSettings replaces only a job's name and times. They come from JOB and TTL_MS, and its steps take no time,
-// except that step 3 lasts while the file GATE exists.
+// jobSettings replaces only a job's name and times. They come from JOB, TTL_MS and STEP_LIMIT_MS. Its
+// steps take no time, except that step 3 lasts while the file GATE exists.
 var jobSettings = map[string][]string{
 	jobJS: {
 		`"bonus"`, "process.env.JOB",
 		"120_000", "Number(process.env.TTL_MS)",
+		"60_000", "Number(process.env.STEP_LIMIT_MS)",
 		"await sleep(1000,", `while (step === "3" && (await import("node:fs")).existsSync(process.env.GATE)) await sleep(100,`,
 	},
 	jobJava: {
 		`"bonus"`, `System.getenv("JOB")`,
 		"120_000", `Long.parseLong(System.getenv("TTL_MS"))`,
+		"60_000", `Long.parseLong(System.getenv("STEP_LIMIT_MS"))`,
 		"Thread.sleep(1000)", `while (step.equals("3") && new java.io.File(System.getenv("GATE")).exists()) Thread.sleep(100)`,
 	},
 	jobGo: {
 		`const job = "bonus"`, `var job = os.Getenv("JOB")`,
 		"const ttl = 2 * time.Minute", `var ttl, _ = time.ParseDuration(os.Getenv("TTL_MS") + "ms")`,
+		"const stepLimit = time.Minute", `var stepLimit, _ = time.ParseDuration(os.Getenv("STEP_LIMIT_MS") + "ms")`,
 		"select {\n\tcase <-time.After(time.Second):", `wait: select { case <-time.After(50 * time.Millisecond):
 			if _, err := os.Stat(os.Getenv("GATE")); step == "3" && err == nil { goto wait }`,
 	},
@@ -61,7 +65,7 @@ type jobProgram struct {
 // buildJob applies edits, which are pairs of old and new text, and builds the file.
 func buildJob(t *testing.T, file string, edits ...string) jobProgram {
 	source, _ := completeFile(t, file)
-	edits = append(edits, jobSettings[file]...)
+	edits = slices.Concat(edits, jobSettings[file], readerEdits[file])
 	for i := 0; i < len(edits); i += 2 {
 		if n := strings.Count(source, edits[i]); n != 1 {
 			t.Fatalf("%s has %q %d times, want once", file, edits[i], n)
@@ -100,7 +104,14 @@ func (p jobProgram) newRun(t *testing.T, pg *postgres, primary string, env ...st
 	_, sql, sqlEnv := newDatabase(t, pg, sample{})
 	r := &jobRun{p, t, sql.Config().Database, "monday", append(sqlEnv, env...), sql, dialPatiently(t, primary)}
 	r.exec(p.schema)
-	return r
+	return r.with("STEPS="+everyAccount, "STEP_LIMIT_MS=3600000")
+}
+
+// with returns the same run with more environment variables, which override the earlier ones.
+func (r *jobRun) with(env ...string) *jobRun {
+	changed := *r
+	changed.env = slices.Concat(r.env, env)
+	return &changed
 }
 
 func (r *jobRun) key() string { return r.keyPrefix + r.job }
@@ -160,12 +171,17 @@ func (r *jobRun) start(ttl time.Duration) *jobProcess {
 func (r *jobRun) startUntil(ttl time.Duration, text string) *jobProcess {
 	r.t.Helper()
 	p := r.start(ttl)
+	p.awaitOutput(text)
+	return p
+}
+
+func (p *jobProcess) awaitOutput(text string) {
+	p.t.Helper()
 	printed := func() bool { return strings.Contains(p.output(), text) }
 	p.await(text, func() bool { return p.exited() || printed() })
 	if !printed() {
-		r.t.Fatalf("%s ended without %q:\n%s", r.name, text, p.output())
+		p.t.Fatalf("%s ended without %q:\n%s", p.name, text, p.output())
 	}
-	return p
 }
 
 func (r *jobRun) deleteKey() { must(r.t, r.primary.Del(r.t.Context(), r.key()).Err()) }

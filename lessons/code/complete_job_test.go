@@ -49,24 +49,51 @@ func TestCompleteJob(t *testing.T) {
 			t.Run("other runs and jobs", func(t *testing.T) { shareDatabase(p.newRun(t, pg, healthy.primary.Addr(), healthy.env())) })
 		})
 	}
+	withoutSentinel := func(t *testing.T, p jobProgram) *jobRun {
+		return p.newRun(t, pg, healthy.primary.Addr(), "REDIS_URL=redis://"+healthy.primary.Addr())
+	}
+	goRun(&running, t, "edits", func(t *testing.T) {
+		for _, p := range programs {
+			for name, test := range map[string]func(*jobRun){
+				"another order":      reorderSteps,
+				"an id listed twice": listTwice,
+				"a caught SQL error": catchSQLError,
+				"a step that hangs":  hangInStep,
+				"no name":            misnameRun,
+			} {
+				t.Run(p.name+"/"+name, func(t *testing.T) { test(withoutSentinel(t, p)) })
+			}
+		}
+	})
+	goRun(&running, t, "ids that are not text", func(t *testing.T) {
+		r := withoutSentinel(t, buildJob(t, jobJS))
+		for _, query := range []string{"SELECT now() AS id", "SELECT id AS other FROM account"} {
+			r.with("STEPS=" + query).start(time.Hour).wantExit("job not done: .*must return strings or numbers")
+		}
+	})
 	goRun(&running, t, "text keys", func(t *testing.T) {
-		r := buildJob(t, jobJS, "$1::bigint", "$1::text").newRun(t, pg, healthy.primary.Addr(), healthy.env())
+		r := withoutSentinel(t, buildJob(t, jobJS))
 		r.exec("ALTER TABLE account ALTER id TYPE text; UPDATE account SET id = id || '/a' WHERE id <> '3'")
 		r.hold(time.Hour)
 		r.deleteKey()
 		r.hold(time.Hour).finish()
 		r.wantCredits(creditedOnce)
 	})
-	goRun(&running, t, "unfenced control", func(t *testing.T) {
-		addr := healthy.primary.Addr()
-		r := buildJob(t, jobJS, "AND fence = $4", "AND $4::bigint > 0").newRun(t, pg, addr, "REDIS_URL=redis://"+addr)
-		replaceHolder(r).wantExit("job done")
-		r.wantCredits("1122222222")
+	goRun(&running, t, "control without the token", func(t *testing.T) {
+		r := withoutSentinel(t, buildJob(t, jobJS, "AND fence = $2", "AND $2::bigint > 0"))
+		holder, _ := replaceByAnotherRun(r)
+		holder.wantExit("job done")
+		r.wantCredits("2222222222")
+	})
+	goRun(&running, t, "control without the key", func(t *testing.T) {
+		r := withoutSentinel(t, buildJob(t, jobJS, "ON CONFLICT (job, run, step) DO NOTHING", ""))
+		r.exec("ALTER TABLE progress DROP CONSTRAINT progress_pkey")
+		r.with("STEPS=" + fifthTwice).start(time.Hour).finish()
+		r.wantCredits("1111211111")
 	})
 }
 
 // replaceHolder returns a holder that continues, unaware that another process has finished its run.
-// Only the fencing token can stop it.
 func replaceHolder(r *jobRun) *jobProcess {
 	r.exec("UPDATE account SET id = id - 2 WHERE id < 3") // ids need not be positive
 	holder := r.hold(time.Hour)
@@ -76,16 +103,23 @@ func replaceHolder(r *jobRun) *jobProcess {
 	return holder
 }
 
-// shareDatabase checks that the runs of one job share its lock and its token, and that no run takes
-// the progress of another run or job for its own.
-func shareDatabase(monday *jobRun) {
-	tuesday := *monday
+// replaceByAnotherRun returns a holder that continues after another run has had its lock. Its own
+// steps are not saved yet, so only the fencing token can stop it.
+func replaceByAnotherRun(monday *jobRun) (holder *jobProcess, tuesday jobRun) {
+	tuesday = *monday
 	tuesday.run = "tuesday"
-	holder := monday.hold(time.Hour)
+	holder = monday.hold(time.Hour)
 	tuesday.start(time.Hour).wantExit("job not done: lock busy$")
 	monday.deleteKey()
 	tuesday.hold(time.Hour).finish()
 	holder.openGate()
+	return holder, tuesday
+}
+
+// shareDatabase checks that the runs of one job share its lock and its token, and that no run takes
+// the progress of another run or job for its own.
+func shareDatabase(monday *jobRun) {
+	holder, tuesday := replaceByAnotherRun(monday)
 	holder.wantExit("job not done: .*lock lost: stale token")
 	monday.wantCredits("2211111111")
 

@@ -1,8 +1,8 @@
 // Credits every account once per run. Create these tables:
 //
 //   CREATE TABLE job (name text PRIMARY KEY, fence bigint NOT NULL);
-//   CREATE TABLE progress (job text, run text, last_step text NOT NULL,
-//     PRIMARY KEY (job, run));
+//   CREATE TABLE progress (job text, run text, step text,
+//     PRIMARY KEY (job, run, step));
 //   CREATE TABLE account (id bigint PRIMARY KEY, cents bigint NOT NULL);
 //   INSERT INTO account (id, cents) SELECT generate_series(1, 10), 0;
 //
@@ -20,49 +20,45 @@
 // Unless it exits with 0, run it again with the same date to resume.
 
 // include redisson/Locks.java
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
 
 public class Job {
   static final long TTL = 120_000; // at least 4 x the failover time
+  static final long STEP_LIMIT = 60_000; // a slower step ends the JVM
 
   // ---- Your job: replace its name and these three methods. ----
 
   static final String JOB = "bonus"; // no other job may have this name
 
-  // Returns the ids after the last saved one, in order. At first, after
-  // is null.
-  static List<String> listSteps(Connection tx, String after)
+  // Returns the id of every step, saved or not, in any order.
+  static List<String> listSteps(Connection tx, String run)
       throws SQLException {
-    var rows = prepare(tx, """
-        SELECT id FROM account
-        WHERE ?::bigint IS NULL OR id > ?::bigint ORDER BY id""",
-        after, after).executeQuery();
-    var steps = new ArrayList<String>();
-    while (rows.next()) {
-      steps.add(rows.getString("id"));
-    }
-    return steps;
+    return column(tx, "SELECT id FROM account ORDER BY id");
   }
 
-  // Does a step's slow work. It may run twice, so it must not write.
-  // To read a row, call transaction().
-  static long compute(String step) throws Exception {
+  // Does a step's slow work. It may run twice, so only read, with
+  // transaction(tx -> ...), and give an e-mail or a payment an
+  // idempotency key: JOB, run and step.
+  static long compute(String run, String step) throws Exception {
     System.out.println("computing step " + step);
     Thread.sleep(1000);
     return 100;
   }
 
-  // Writes a step's result, quickly and only through tx.
-  static void save(Connection tx, String step, long cents)
+  // Writes a step's result, only through tx and within 5 s.
+  static void save(Connection tx, String run, String step, long cents)
       throws SQLException {
     prepare(tx,
         "UPDATE account SET cents = cents + ? WHERE id = ?::bigint",
@@ -74,43 +70,53 @@ public class Job {
   // Runs under the lock. Redisson does not report a lost lock, so the
   // job continues until another holder gets a token.
   static void resume(String run) throws Exception {
-    record Start(long fence, List<String> steps) {}
+    Runnable halt = () -> {
+      System.err.println("job not done: a step timed out");
+      Runtime.getRuntime().halt(1); // exit() would wait for the step
+    };
+    var timers = Executors.newSingleThreadScheduledExecutor();
+    var timer = timers.schedule(halt, STEP_LIMIT, MILLISECONDS);
     // A new fencing token shuts out every earlier holder.
-    Start start = transaction(tx -> {
-      var job = prepare(tx, """
-          INSERT INTO job (name, fence) VALUES (?, 1)
-          ON CONFLICT (name) DO UPDATE SET fence = job.fence + 1
-          RETURNING fence""", JOB).executeQuery();
-      job.next();
-      var saved = prepare(tx,
-          "SELECT last_step FROM progress WHERE job = ? AND run = ?",
-          JOB, run).executeQuery();
-      String last = saved.next() ? saved.getString(1) : null;
-      return new Start(job.getLong(1), listSteps(tx, last));
-    });
-    System.out.println("steps left: " + start.steps().size());
+    long fence = Long.parseLong(transaction(tx -> column(tx, """
+        INSERT INTO job (name, fence) VALUES (?, 1)
+        ON CONFLICT (name) DO UPDATE SET fence = job.fence + 1
+        RETURNING fence""", JOB)).get(0));
+    var saved = new HashSet<String>(transaction(tx -> column(tx,
+        "SELECT step FROM progress WHERE job = ? AND run = ?",
+        JOB, run)));
+    var steps = transaction(tx -> listSteps(tx, run)).stream()
+        .filter(id -> !saved.contains(id)).toList();
+    System.out.println("steps left: " + steps.size());
     // part job
-    // start has this holder's fencing token and the remaining steps.
-    for (String step : start.steps()) {
-      var result = compute(step);
+    // fence is this holder's fencing token.
+    for (String step : steps) {
+      timer.cancel(false); // to restart the time limit
+      timer = timers.schedule(halt, STEP_LIMIT, MILLISECONDS);
+      var result = compute(run, step);
       if (Thread.interrupted()) { // by SIGTERM
         throw new InterruptedException();
       }
       transaction(tx -> {
         // FOR UPDATE keeps the token valid until the commit.
-        int rows = prepare(tx, """
-            INSERT INTO progress SELECT name, ?, ? FROM job
-            WHERE name = ? AND fence = ? FOR UPDATE
-            ON CONFLICT (job, run) DO UPDATE SET last_step = ?""",
-            run, step, JOB, start.fence(), step).executeUpdate();
-        if (rows == 0) {
+        var held = column(tx, """
+            SELECT 1 FROM job
+            WHERE name = ? AND fence = ? FOR UPDATE""", JOB, fence);
+        if (held.isEmpty()) {
           throw new Stop("lock lost: stale token");
         }
-        save(tx, step, result);
+        // The primary key rejects a step that is already saved.
+        int added = prepare(tx, """
+            INSERT INTO progress (job, run, step) VALUES (?, ?, ?)
+            ON CONFLICT (job, run, step) DO NOTHING""",
+            JOB, run, step).executeUpdate();
+        if (added == 1) {
+          save(tx, run, step, result);
+        }
         return null;
       });
     }
     // end
+    timers.shutdownNow();
   }
 
   // Ends the job with one line. Any other error gets a stack trace.
@@ -135,6 +141,8 @@ public class Job {
             SET LOCAL idle_in_transaction_session_timeout = '5s';
             SET LOCAL statement_timeout = '10s'""").execute();
         T result = work.run(tx);
+        // After a caught SQL error, commit() would roll back silently.
+        prepare(tx, "SELECT 1").execute();
         tx.commit();
         return result;
       } catch (SQLException | RuntimeException e) {
@@ -169,6 +177,17 @@ public class Job {
     return statement;
   }
 
+  // Returns a query's first column, as text.
+  static List<String> column(
+      Connection tx, String sql, Object... values) throws SQLException {
+    var rows = prepare(tx, sql, values).executeQuery();
+    var column = new ArrayList<String>();
+    while (rows.next()) {
+      column.add(rows.getString(1));
+    }
+    return column;
+  }
+
   static void runLocked(String run) {
     var locks = new Locks(Locks.connect(TTL));
     boolean acquired = locks.run("lock:job:" + JOB, () -> {
@@ -188,7 +207,7 @@ public class Job {
   }
 
   public static void main(String[] args) {
-    if (args.length != 1) {
+    if (args.length != 1 || !args[0].matches("[^-].*")) {
       System.err.println("job not done: name the run, like 2030-01-31");
       System.exit(1);
     }

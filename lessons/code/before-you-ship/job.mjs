@@ -1,8 +1,8 @@
 // Credits every account once per run. Create these tables:
 //
 //   CREATE TABLE job (name text PRIMARY KEY, fence bigint NOT NULL);
-//   CREATE TABLE progress (job text, run text, last_step text NOT NULL,
-//     PRIMARY KEY (job, run));
+//   CREATE TABLE progress (job text, run text, step text,
+//     PRIMARY KEY (job, run, step));
 //   CREATE TABLE account (id bigint PRIMARY KEY, cents bigint NOT NULL);
 //   INSERT INTO account (id, cents) SELECT generate_series(1, 10), 0;
 //
@@ -24,33 +24,34 @@ import { TimeoutError } from "redis-semaphore";
 import { redis, withLock } from "../using-a-library/mutex.mjs";
 
 const TTL = 120_000; // at least 4 x the failover time
+const STEP_LIMIT = 60_000; // a slower step ends the process
 
 // ---- Your job: replace its name and these three functions. ----
 
 const JOB = "bonus"; // no other job may have this name
 
-// Returns the ids after the last saved one, in order. At first, after
-// is null.
-/** @type {(tx: pg.PoolClient, after: string?) => Promise<string[]>} */
-async function listSteps(tx, after) {
-  const { rows } = await tx.query(`SELECT id FROM account
-    WHERE $1::bigint IS NULL OR id > $1 ORDER BY id`, [after]);
+// Returns the id of every step, saved or not, in any order.
+/** @type {(tx: pg.PoolClient, run: string) => Promise<string[]>} */
+async function listSteps(tx, run) {
+  console.log(`listing the steps of ${run}`);
+  const { rows } = await tx.query("SELECT id FROM account ORDER BY id");
   return rows.map((row) => row.id);
 }
 
-// Does a step's slow work. It may run twice, so it must not write.
-// To read a row, call db.query().
-/** @type {(step: string, signal: AbortSignal) => Promise<number>} */
-async function compute(step, signal) {
+// Does a step's slow work. It may run twice, so only read from db, and
+// give an e-mail or a payment an idempotency key: JOB, run and step.
+/** @type {(run: string, step: string, signal: AbortSignal) =>
+ *   Promise<number>} */
+async function compute(run, step, signal) {
   console.log(`computing step ${step}`);
   await sleep(1000, null, { signal });
   return 100;
 }
 
-// Writes a step's result, quickly and only through tx.
-/** @type {(tx: pg.PoolClient, step: string, cents: number) =>
- *   Promise<void>} */
-async function save(tx, step, cents) {
+// Writes a step's result, only through tx and within 5 s.
+/** @type {(tx: pg.PoolClient, run: string, step: string,
+ *   cents: number) => Promise<void>} */
+async function save(tx, run, step, cents) {
   await tx.query(
     "UPDATE account SET cents = cents + $1 WHERE id = $2",
     [cents, step]);
@@ -64,36 +65,47 @@ class Stop extends Error {}
 // Runs under the lock. The signal aborts on SIGTERM or a lost lock.
 /** @type {(run: string, signal: AbortSignal) => Promise<void>} */
 async function resume(run, signal) {
+  const timer = setTimeout(() => {
+    console.error("job not done: a step timed out");
+    process.exit(1);
+  }, STEP_LIMIT);
   // A new fencing token shuts out every earlier holder.
   const { fence, steps } = await transaction(async (tx) => {
     const { rows: [{ fence }] } = await tx.query(`
       INSERT INTO job (name, fence) VALUES ($1, 1)
       ON CONFLICT (name) DO UPDATE SET fence = job.fence + 1
       RETURNING fence`, [JOB]);
-    const { rows: [saved] } = await tx.query(
-      "SELECT last_step FROM progress WHERE job = $1 AND run = $2",
+    const { rows } = await tx.query(
+      "SELECT step FROM progress WHERE job = $1 AND run = $2",
       [JOB, run]);
-    const steps = await listSteps(tx, saved?.last_step ?? null);
-    return { fence, steps };
+    const saved = new Set(rows.map((row) => row.step));
+    const ids = (await listSteps(tx, run)).map((id) => {
+      if (typeof id !== "object" && id !== undefined) return String(id);
+      throw new Stop("listSteps must return strings or numbers");
+    });
+    return { fence, steps: ids.filter((id) => !saved.has(id)) };
   });
   console.log(`steps left: ${steps.length}`);
   // part job
   // fence is this holder's fencing token.
   for (const step of steps) {
-    const result = await compute(step, signal);
+    timer.refresh(); // restarts the time limit
+    const result = await compute(run, step, signal);
     signal.throwIfAborted();
     await transaction(async (tx) => {
       // FOR UPDATE keeps the token valid until the commit.
-      const { rowCount } = await tx.query(`
-        INSERT INTO progress SELECT name, $1, $2 FROM job
-        WHERE name = $3 AND fence = $4 FOR UPDATE
-        ON CONFLICT (job, run) DO UPDATE SET last_step = $2`,
-      [run, step, JOB, fence]);
-      if (rowCount === 0) throw new Stop("lock lost: stale token");
-      await save(tx, step, result);
+      const held = await tx.query(`SELECT 1 FROM job
+        WHERE name = $1 AND fence = $2 FOR UPDATE`, [JOB, fence]);
+      if (held.rowCount === 0) throw new Stop("lock lost: stale token");
+      // The primary key rejects a step that is already saved.
+      const added = await tx.query(`
+        INSERT INTO progress (job, run, step) VALUES ($1, $2, $3)
+        ON CONFLICT (job, run, step) DO NOTHING`, [JOB, run, step]);
+      if (added.rowCount === 1) await save(tx, run, step, result);
     });
   }
   // end
+  clearTimeout(timer);
 }
 
 /** @param {Error} err */
@@ -115,7 +127,8 @@ async function transaction(work) {
       SET LOCAL idle_in_transaction_session_timeout = '5s';
       SET LOCAL statement_timeout = '10s'`);
     const result = await work(tx);
-    await tx.query("COMMIT");
+    // After a caught SQL error, COMMIT alone would roll back silently.
+    await tx.query("SELECT 1; COMMIT");
     return result;
   } catch (err) {
     await tx.query("ROLLBACK").catch(() => (broken = true));
@@ -130,8 +143,10 @@ for (const name of ["SIGTERM", "SIGINT"]) {
   process.once(name, () => stop.abort(new Stop(`stopped by ${name}`)));
 }
 try {
-  const run = process.argv[2];
-  if (!run) throw new Stop("name the run: node job.mjs 2030-01-31");
+  const [run, ...extra] = process.argv.slice(2);
+  if (!run || run.startsWith("-") || extra.length > 0) {
+    throw new Stop("name the run: node job.mjs 2030-01-31");
+  }
   // Skipping a dead sentinel takes longer than a command may wait.
   await once(redis, "ready", { signal: AbortSignal.timeout(15_000) });
   await withLock(`job:${JOB}`, (lost) =>

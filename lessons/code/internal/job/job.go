@@ -1,8 +1,8 @@
 // Job credits every account once per run. Create these tables:
 //
 //	CREATE TABLE job (name text PRIMARY KEY, fence bigint NOT NULL);
-//	CREATE TABLE progress (job text, run text, last_step text NOT NULL,
-//	  PRIMARY KEY (job, run));
+//	CREATE TABLE progress (job text, run text, step text,
+//	  PRIMARY KEY (job, run, step));
 //	CREATE TABLE account (id bigint PRIMARY KEY, cents bigint NOT NULL);
 //	INSERT INTO account (id, cents) SELECT generate_series(1, 10), 0;
 //
@@ -26,6 +26,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -40,28 +41,30 @@ import (
 	library "lockstep/lessons/code/using-a-library" // using.go
 )
 
-const ttl = 2 * time.Minute // at least 4 x the failover time
+const ttl = 2 * time.Minute   // at least 4 x the failover time
+const stepLimit = time.Minute // a slower step ends the process
 
 // ---- Your job: replace its name and these three functions. ----
 
 const job = "bonus" // no other job may have this name
 
-// listSteps returns the ids after the last saved one, in order. At
-// first, after is nil.
+// listSteps returns the id of every step, saved or not, in any order.
 func listSteps(
-	ctx context.Context, tx pgx.Tx, after *string,
+	ctx context.Context, tx pgx.Tx, run string,
 ) ([]string, error) {
-	rows, err := tx.Query(ctx, `SELECT id FROM account
-		WHERE $1::bigint IS NULL OR id > $1 ORDER BY id`, after)
+	rows, err := tx.Query(ctx, "SELECT id FROM account ORDER BY id")
 	if err != nil {
 		return nil, err
 	}
 	return pgx.CollectRows(rows, pgx.RowTo[string])
 }
 
-// compute does a step's slow work. It may run twice, so it must not
-// write.
-func compute(ctx context.Context, step string) (cents int64, err error) {
+// compute does a step's slow work. It may run twice, so only read from
+// db, and give an e-mail or a payment an idempotency key: job, run and
+// step.
+func compute(
+	ctx context.Context, db *pgxpool.Pool, run, step string,
+) (cents int64, err error) {
 	fmt.Println("computing step", step)
 	select {
 	case <-time.After(time.Second):
@@ -71,9 +74,9 @@ func compute(ctx context.Context, step string) (cents int64, err error) {
 	}
 }
 
-// save writes a step's result, quickly and only through tx.
+// save writes a step's result, only through tx and within 5 s.
 func save(
-	ctx context.Context, tx pgx.Tx, step string, cents int64,
+	ctx context.Context, tx pgx.Tx, run, step string, cents int64,
 ) error {
 	_, err := tx.Exec(ctx,
 		"UPDATE account SET cents = cents + $1 WHERE id = $2",
@@ -85,6 +88,10 @@ func save(
 
 // resume runs under the lock. ctx ends on SIGTERM or a lost lock.
 func resume(ctx context.Context, db *pgxpool.Pool, run string) error {
+	timer := time.AfterFunc(stepLimit, func() {
+		fail(errors.New("a step timed out"))
+	})
+	defer timer.Stop()
 	var fence int64
 	var steps []string
 	// A new fencing token shuts out every earlier holder.
@@ -96,13 +103,18 @@ func resume(ctx context.Context, db *pgxpool.Pool, run string) error {
 		if err != nil {
 			return err
 		}
-		var last *string
-		err = tx.QueryRow(ctx,
-			"SELECT last_step FROM progress WHERE job = $1 AND run = $2",
-			job, run).Scan(&last)
-		if err == nil || errors.Is(err, pgx.ErrNoRows) {
-			steps, err = listSteps(ctx, tx, last)
+		if steps, err = listSteps(ctx, tx, run); err != nil {
+			return err
 		}
+		rows, _ := tx.Query(ctx, // CollectRows returns its error
+			"SELECT step FROM progress WHERE job = $1 AND run = $2",
+			job, run)
+		saved, err := pgx.CollectRows(rows, pgx.RowTo[string])
+		slices.Sort(saved)
+		steps = slices.DeleteFunc(steps, func(id string) bool {
+			_, found := slices.BinarySearch(saved, id)
+			return found
+		})
 		return err
 	}
 	if err := transaction(ctx, db, start); err != nil {
@@ -112,24 +124,30 @@ func resume(ctx context.Context, db *pgxpool.Pool, run string) error {
 	// part job
 	// fence is this holder's fencing token.
 	for _, step := range steps {
-		result, err := compute(ctx, step)
+		timer.Reset(stepLimit)
+		result, err := compute(ctx, db, run, step)
 		if err != nil {
 			return err
 		}
 		saveStep := func(ctx context.Context, tx pgx.Tx) error {
 			// FOR UPDATE keeps the token valid until the commit.
-			tag, err := tx.Exec(ctx, `
-				INSERT INTO progress SELECT name, $1, $2 FROM job
-				WHERE name = $3 AND fence = $4 FOR UPDATE
-				ON CONFLICT (job, run) DO UPDATE SET last_step = $2`,
-				run, step, job, fence)
+			held, err := tx.Exec(ctx, `SELECT 1 FROM job
+				WHERE name = $1 AND fence = $2 FOR UPDATE`, job, fence)
 			if err != nil {
 				return err
 			}
-			if tag.RowsAffected() == 0 {
+			if held.RowsAffected() == 0 {
 				return errors.New("lock lost: stale token")
 			}
-			return save(ctx, tx, step, result)
+			// The primary key rejects a step that is already saved.
+			added, err := tx.Exec(ctx, `INSERT INTO progress
+				(job, run, step) VALUES ($1, $2, $3)
+				ON CONFLICT (job, run, step) DO NOTHING`,
+				job, run, step)
+			if err != nil || added.RowsAffected() == 0 {
+				return err
+			}
+			return save(ctx, tx, run, step, result)
 		}
 		if err := transaction(ctx, db, saveStep); err != nil {
 			return err
@@ -182,7 +200,9 @@ func connectRedis() (*redis.Client, error) {
 		DB:        options.DB,
 		TLSConfig: options.TLSConfig,
 
-		// A dial includes the search for a sentinel that answers.
+		// A dial includes the search for a sentinel that answers, so
+		// Dialer limits each connection attempt to the 1 s of options.
+		Dialer:                redis.NewDialer(options),
 		DialTimeout:           10 * time.Second,
 		ReadTimeout:           time.Second,
 		ContextTimeoutEnabled: true,
@@ -199,7 +219,6 @@ func runLocked(run string) error {
 	if err != nil {
 		return err
 	}
-	defer db.Close()
 	rdb, err := connectRedis()
 	if err != nil {
 		return err
@@ -229,14 +248,17 @@ func runLocked(run string) error {
 	return err
 }
 
+func fail(err error) {
+	fmt.Fprintln(os.Stderr, "job not done:", err)
+	os.Exit(1)
+}
+
 func main() {
-	err := errors.New("name the run: ./job 2030-01-31")
-	if len(os.Args) == 2 {
-		err = runLocked(os.Args[1])
+	if len(os.Args) != 2 || os.Args[1] == "" || os.Args[1][0] == '-' {
+		fail(errors.New("name the run: ./job 2030-01-31"))
 	}
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "job not done:", err)
-		os.Exit(1)
+	if err := runLocked(os.Args[1]); err != nil {
+		fail(err)
 	}
 	fmt.Println("job done")
 }
