@@ -37,8 +37,7 @@ var expectations = []expectation{
 	{"lost reply", leavesLock, "#key-stays", `
 		cache-stampede/lock.mjs check-up/job.mjs fencing/row.mjs
 		fencing/report.mjs how-long/two.mjs locks-and-idempotency/charge.mjs one-node-is-not-enough/wait.mjs
-		redisson/FencedStock.java redisson/FlashSale.java redisson/Locks.java redlock-in-five-steps/Redlock.java
-		redlock-in-five-steps/lock.mjs
+		redlock-in-five-steps/Redlock.java redlock-in-five-steps/lock.mjs
 		releasing-safely/release.mjs run-once/once.shutdown.mjs shared-locks/semaphore.mjs the-first-lock/lock.go
 		the-first-lock/lock.mjs the-watchdog/watchdog.mjs using-a-library/charge.mjs using-a-library/using.mjs`},
 	{"lost reply", leavesLock, "skipped", `run-once/once.go run-once/once.mjs`},

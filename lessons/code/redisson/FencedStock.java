@@ -8,6 +8,7 @@
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.function.IntUnaryOperator;
 import org.redisson.RedissonFencedLock;
 import org.redisson.api.RedissonClient;
@@ -22,8 +23,14 @@ public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
     var lock = (RedissonFencedLock)
         redisson.getFencedLock("lock:stock-" + item);
     long owner = Locks.newOwner();
-    Long token = lock.tryLockAndGetTokenAsync(2, -1, SECONDS, owner)
-        .toCompletableFuture().join();
+    Long token;
+    try {
+      token = lock.tryLockAndGetTokenAsync(2, -1, SECONDS, owner)
+          .toCompletableFuture().join();
+    } catch (CompletionException e) {
+      Locks.unlock(lock, owner); // Redis may still grant the lock
+      throw e;
+    }
     if (token == null) {
       return false;
     }

@@ -79,10 +79,15 @@ public class Locks {
   public boolean run(String key, Runnable work) {
     RLock lock = redisson.getLock(key);
     long owner = newOwner(); // instead of the thread's id
-    // -1 turns the watchdog on, and join() cannot be interrupted.
-    if (!lock.tryLockAsync(2, -1, SECONDS, owner)
-        .toCompletableFuture().join()) {
-      return false;
+    try {
+      // -1 turns the watchdog on, and join() cannot be interrupted.
+      if (!lock.tryLockAsync(2, -1, SECONDS, owner)
+          .toCompletableFuture().join()) {
+        return false;
+      }
+    } catch (CompletionException e) {
+      unlock(lock, owner); // Redis may still grant the lock
+      throw e;
     }
     try {
       work.run();
