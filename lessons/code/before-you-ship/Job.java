@@ -87,8 +87,6 @@ public class Job {
     var steps = transaction(tx -> listSteps(tx, run)).stream()
         .filter(id -> !saved.contains(id)).toList();
     System.out.println("steps left: " + steps.size());
-    // part job
-    // fence is this holder's fencing token.
     for (String step : steps) {
       timer.cancel(false); // to restart the time limit
       timer = timers.schedule(halt, STEP_LIMIT, MILLISECONDS);
@@ -96,6 +94,8 @@ public class Job {
       if (Thread.interrupted()) { // by SIGTERM
         throw new InterruptedException();
       }
+      // part job
+      // Saves one step. fence is this holder's fencing token.
       transaction(tx -> {
         // FOR UPDATE keeps the token valid until the commit.
         var held = column(tx, """
@@ -114,8 +114,8 @@ public class Job {
         }
         return null;
       });
+      // end
     }
-    // end
     timers.shutdownNow();
   }
 

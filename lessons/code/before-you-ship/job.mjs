@@ -86,12 +86,12 @@ async function resume(run, signal) {
     return { fence, steps: ids.filter((id) => !saved.has(id)) };
   });
   console.log(`steps left: ${steps.length}`);
-  // part job
-  // fence is this holder's fencing token.
   for (const step of steps) {
-    timer.refresh(); // restarts the time limit
+    timer.refresh();
     const result = await compute(run, step, signal);
     signal.throwIfAborted();
+    // part job
+    // Saves one step. fence is this holder's fencing token.
     await transaction(async (tx) => {
       // FOR UPDATE keeps the token valid until the commit.
       const held = await tx.query(`SELECT 1 FROM job
@@ -103,8 +103,8 @@ async function resume(run, signal) {
         ON CONFLICT (job, run, step) DO NOTHING`, [JOB, run, step]);
       if (added.rowCount === 1) await save(tx, run, step, result);
     });
+    // end
   }
-  // end
   clearTimeout(timer);
 }
 

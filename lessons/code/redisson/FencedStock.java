@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.IntUnaryOperator;
 import org.redisson.RedissonFencedLock;
+import org.redisson.api.RFuture;
 import org.redisson.api.RedissonClient;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -23,14 +24,9 @@ public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
     var lock = (RedissonFencedLock)
         redisson.getFencedLock("lock:stock-" + item);
     long owner = Locks.newOwner();
-    Long token;
-    try {
-      token = lock.tryLockAndGetTokenAsync(2, -1, SECONDS, owner)
-          .toCompletableFuture().join();
-    } catch (CompletionException e) {
-      Locks.unlock(lock, owner); // Redis may still grant the lock
-      throw e;
-    }
+    // joinOrUnlock calls join(), and unlocks if that throws.
+    Long token = joinOrUnlock(lock, owner,
+        lock.tryLockAndGetTokenAsync(2, -1, SECONDS, owner));
     if (token == null) {
       return false;
     }
@@ -48,4 +44,14 @@ public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
   }
 
   // end
+
+  private static Long joinOrUnlock(
+      RedissonFencedLock lock, long owner, RFuture<Long> attempt) {
+    try {
+      return attempt.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      Locks.unlock(lock, owner); // Redis may still grant the lock
+      throw e;
+    }
+  }
 }

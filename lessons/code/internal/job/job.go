@@ -121,14 +121,14 @@ func resume(ctx context.Context, db *pgxpool.Pool, run string) error {
 		return err
 	}
 	fmt.Println("steps left:", len(steps))
-	// part job
-	// fence is this holder's fencing token.
 	for _, step := range steps {
 		timer.Reset(stepLimit)
 		result, err := compute(ctx, db, run, step)
 		if err != nil {
 			return err
 		}
+		// part job
+		// Saves one step. fence is this holder's fencing token.
 		saveStep := func(ctx context.Context, tx pgx.Tx) error {
 			// FOR UPDATE keeps the token valid until the commit.
 			held, err := tx.Exec(ctx, `SELECT 1 FROM job
@@ -152,8 +152,8 @@ func resume(ctx context.Context, db *pgxpool.Pool, run string) error {
 		if err := transaction(ctx, db, saveStep); err != nil {
 			return err
 		}
+		// end
 	}
-	// end
 	return nil
 }
 
