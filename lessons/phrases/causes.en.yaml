@@ -21,6 +21,7 @@ verdict.cause.watchdog.blocked: "{who} blocked its event loop for {for} at {t}, 
 verdict.cause.watchdog.not-started: "{who} had tried to renew an earlier lock, but sent no renewal for this one."
 verdict.cause.watchdog.stopped: "{who}’s watchdog stopped after its renewal at {t}."
 verdict.cause.watchdog.cut-off: "{who}’s next renewal was due during that outage, and its watchdog never renewed again."
+verdict.cause.watchdog.cut-off.program: "That outage made {who}’s renewal time out. The command still ran at {t}, but the watchdog never renewed again."
 verdict.cause.watchdog.late: "{who}’s watchdog sent its renewal only after the TTL had passed."
 verdict.cause.watchdog.missed: "{who}’s renewals did not reach {nodes} in time."
 verdict.cause.watchdog.not-copied: "{who}’s renewal at {t} was never replicated to {nodes}."

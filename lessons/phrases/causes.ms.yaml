@@ -21,6 +21,7 @@ verdict.cause.watchdog.blocked: "{who} menyekat event loop selama {for} pada {t}
 verdict.cause.watchdog.not-started: "{who} pernah cuba memperbaharui kunci yang terdahulu, tetapi tidak menghantar sebarang pembaharuan untuk kunci ini."
 verdict.cause.watchdog.stopped: "Pengawas {who} berhenti selepas pembaharuan pada {t}."
 verdict.cause.watchdog.cut-off: "Pembaharuan {who} yang seterusnya jatuh dalam gangguan itu, dan pengawasnya tidak memperbaharui kunci lagi."
+verdict.cause.watchdog.cut-off.program: "Gangguan itu menyebabkan pembaharuan {who} tamat masa. Perintah itu tetap dijalankan pada {t}, tetapi pengawas tidak memperbaharui kunci lagi."
 verdict.cause.watchdog.late: "Pengawas {who} hanya menghantar pembaharuan selepas TTL tamat."
 verdict.cause.watchdog.missed: "Pembaharuan {who} tidak sempat sampai ke {nodes}."
 verdict.cause.watchdog.not-copied: "Pembaharuan {who} pada {t} tidak direplikasi ke {nodes}."

@@ -21,6 +21,7 @@ verdict.cause.watchdog.blocked: "{who} 在 {t} 阻塞事件循环 {for}，看门
 verdict.cause.watchdog.not-started: "{who} 曾尝试为之前的锁续期，这一次却没有发送任何续期请求。"
 verdict.cause.watchdog.stopped: "{who} 的看门狗在 {t} 续期之后就停止了。"
 verdict.cause.watchdog.cut-off: "{who} 的下一次续期正好赶上这次中断，此后看门狗再也没有续期。"
+verdict.cause.watchdog.cut-off.program: "这次中断导致 {who} 的续期请求超时。该命令仍在 {t} 执行了，但此后看门狗再也没有续期。"
 verdict.cause.watchdog.late: "{who} 的看门狗在 TTL 到期之后才发送续期请求。"
 verdict.cause.watchdog.missed: "{who} 的续期请求没能及时到达 {nodes}。"
 verdict.cause.watchdog.not-copied: "{who} 在 {t} 的续期没有复制到 {nodes}。"

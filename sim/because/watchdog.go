@@ -56,11 +56,17 @@ func (s *search) explainWatchdog() {
 		s.found = slices.Insert(s.found, i, cause)
 	default:
 		outages, failure := s.outagesBehindSilence(lease), diagnosis.RenewalMissed
-		if outages == nil && renewal == diagnosis.WatchdogStopped {
-			outages, failure = s.outagesAtRenewal(lease, diagnosis.NextRenewalDue(h, lease)), diagnosis.WatchdogCutOff
+		var ranLate *trace.Event
+		if renewal == diagnosis.WatchdogStopped {
+			final := lease.TTLAt(lease.End.Event).Command
+			if earlier := s.outagesBehindTimeout(h, final); earlier != nil {
+				outages, failure, ranLate = earlier, diagnosis.WatchdogCutOff, final.Ran
+			} else if outages == nil {
+				outages, failure = s.outagesAtRenewal(lease, diagnosis.NextRenewalDue(h, lease)), diagnosis.WatchdogCutOff
+			}
 		}
 		if outages != nil {
-			cause.Kind, cause.Event, cause.Gone = string(failure), nil, expired.Gone
+			cause.Kind, cause.Event, cause.Gone = string(failure), ranLate, expired.Gone
 			for _, outage := range outages {
 				s.addFault(outage)
 			}
@@ -105,6 +111,27 @@ func (s *search) outagesAtRenewal(lease *history.Lease, due trace.Time) []Cause 
 		return nil
 	}
 	return outagesOf(state, lease.Owner, state.Voters(s.redisNodes(lease.Owner)))
+}
+
+// outagesBehindTimeout returns the outages that held up a renewal until its library had failed it. An
+// offline queue still delivers such a command. The trace does not show when it was queued, so the
+// outages must fill at least half of the time from their start to its reply.
+func (s *search) outagesBehindTimeout(h *history.History, renewal *history.Command) []Cause {
+	if renewal == nil || renewal.Replied == nil || !renewal.Replied.Discarded {
+		return nil
+	}
+	who, to := renewal.Who, renewal.Replied.T
+	answered := last(h.Commands, func(c *history.Command) bool {
+		return c.Who == who && len(c.Effects) > 0 && c.Replied != nil && !c.Replied.Discarded && c.Ran.Seq < renewal.Ran.Seq
+	})
+	if answered == nil {
+		return nil
+	}
+	state, total := s.timeline().Longest(answered.Ran.T, to, s.cutOff(who))
+	if state == nil || 2*total < to.Sub(state.Since.T) {
+		return nil
+	}
+	return outagesOf(state, who, state.Voters(s.redisNodes(who)))
 }
 
 // failedBeforePause reports whether a built-in watchdog's renewals had begun to time out before its

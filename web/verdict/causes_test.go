@@ -45,6 +45,9 @@ var blockedCases = []reportedCase{
 	},
 }
 
+// withOfflineQueue gives the quitting watchdog the default connection of ioredis.
+var withOfflineQueue = list(", enableOfflineQueue: false, lazyConnect: true", "", "await redis.connect();", "")
+
 // watchdogCases are runs in which a program's key expires during its work.
 var watchdogCases = []reportedCase{
 	{name: "no watchdog", scenario: "renewing", edits: list("job(true)", "job(false)"), outcome: "broken", says: list("No watchdog renewed it")},
@@ -73,6 +76,24 @@ var watchdogCases = []reportedCase{
 		name: "a failover ends the watchdog", scenario: "quitting-watchdog", outcome: "broken",
 		says: list("n1 had crashed. A’s next renewal was due during that outage"),
 	},
+	{
+		name: "a queued renewal times out in a failover", scenario: "quitting-watchdog", edits: withOfflineQueue, outcome: "broken",
+		says: list("n1 had crashed. That outage made A’s renewal time out. The command still ran at 24.3 s"),
+	},
+	{
+		name: "the first renewal times out in a restart", scenario: "quitting-watchdog", edits: withOfflineQueue, outcome: "broken",
+		set: "faults=[{at: 9.5s, crash: {node: n1, restart: 4s, data: keep}}]", says: list("n1 had crashed", "renewal time out"),
+	},
+	{
+		name: "a renewal times out in a partition", scenario: "quitting-watchdog", edits: withOfflineQueue, outcome: "broken",
+		set: "faults=[{at: 19s, partition: {cut: [[A], [n1]]}}, {at: 24s, heal: all}]", says: list("separated A from n1"),
+	},
+	{
+		name: "a renewal times out long after a restart", scenario: "quitting-watchdog", edits: withOfflineQueue, outcome: "broken",
+		set:  "faults=[{at: 12s, crash: {node: n1, restart: 2s, data: keep}}, {at: 19s, slow: {link: [A, n1], by: 4s}}, {at: 30s, heal: all}]",
+		says: list("watchdog stopped"), omits: list("crashed"),
+	},
+	{name: "a queued renewal is in time", scenario: "quitting-watchdog", edits: withOfflineQueue, set: "faults.0.at=15s", outcome: "ok"},
 	{name: "the same watchdog without a fault", scenario: "quitting-watchdog", set: "faults=[]", outcome: "ok"},
 	{
 		name: "a restart ends the watchdog", scenario: "quitting-watchdog", outcome: "broken", says: list("n1 had crashed", "next renewal was due"),
