@@ -12,6 +12,12 @@ const shopPlays = `document.getElementById("stage")?.dataset.mode === "playing"`
 
 const shopWaits = `!!document.querySelector("#stage[data-mode=paused] [data-label-for]")`
 
+// newestLineShows is true if nothing clips or covers the top or the bottom of the log's last line.
+const newestLineShows = `(line => {
+	const { left, width, top, bottom } = line.getBoundingClientRect();
+	return [top + 1, bottom - 1].every(y => line.contains(document.elementFromPoint(left + width / 2, y)));
+})(document.querySelector(".shop-story > :last-child"))`
+
 func TestShopOversellsUntilItIsFenced(t *testing.T) {
 	t.Parallel()
 	s := screen{width: 1366, height: 768}
@@ -31,6 +37,11 @@ func TestShopOversellsUntilItIsFenced(t *testing.T) {
 	g.speedUp()
 	g.waitForText(".host .damaged", "= 21, not 20")
 	g.waitForText("[data-mode=paused][data-answer=damaged] .answer", "n2 took over before A’s key was copied")
+	g.waitForText(".shop-story > :last-child", "overwrites A’s update")
+	for _, size := range []screen{{width: 1920, height: 1080}, s} {
+		g.resize(size)
+		g.wait(newestLineShows)
+	}
 	g.clickOn(fencingSwitch)
 	g.waitForText(".shop-story", "Rejected")
 	g.waitOnScreen("[data-mode=paused][data-answer=protected] .hint-lesson")
