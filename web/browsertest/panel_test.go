@@ -137,7 +137,7 @@ func TestPanelNeverShowsStaleRows(t *testing.T) {
 func TestPanelConcludesAndUndoTakesItBack(t *testing.T) {
 	t.Parallel()
 	g := waitStage(open(t, serve(t).address+"en/play?setup=single&ttl=60s&work=10min", laptopScreen))
-	g.waitOnScreen(".lock-conclusion[data-kind=watchdog][aria-busy=false]")
+	g.waitOnScreen(".lock-conclusion[data-kind=watchdog][aria-busy=false] a[href$='/cheat-sheet#checklist']")
 	g.enterOn(".lock-conclusion button")
 	g.waitOnScreen(".lock-conclusion[data-kind=keep][aria-busy=false]:focus a[href$='#decide']")
 	g.waitOnScreen(".lock-conclusion a[href$='/cheat-sheet#checklist']")

@@ -84,11 +84,11 @@ func TestTheRuleOfTheConclusion(t *testing.T) {
 
 func TestTheWordsOfTheConclusion(t *testing.T) {
 	f, say := newFixture(t), coursetest.Phrases(t, "en")
-	const premise = " | This assumes correct lock code: see the checklist. "
-	const harm = premise + "If running twice does harm, protect the write."
+	const premise = "This assumes correct lock code: see the checklist."
+	const harm = " | If running twice does harm, protect the write."
 	for typed, want := range map[string]string{
 		"setup=single ttl=30 work=2":             "This TTL fits the work. | A pause of about 28 s loses the lock, and a crash blocks others for up to 30 s. Give the work a timeout below 30 s." + harm,
-		"setup=single ttl=30 work=2 fencing=on":  "This TTL fits the work. | A crash blocks others for up to 30 s. Give the work a timeout below 30 s." + premise + "Fencing rejects a late write. A payment or an email needs more.",
+		"setup=single ttl=30 work=2 fencing=on":  "This TTL fits the work. | A crash blocks others for up to 30 s. Give the work a timeout below 30 s. | Fencing rejects a late write. A payment or an email needs more.",
 		"setup=single ttl=30min work=10min":      "This TTL fits the work. | A pause of about 20 min loses the lock, and a crash blocks others for up to 30 min. A watchdog would shorten that wait. Give the work a timeout below 30 min." + harm,
 		"setup=single ttl=30 work=1m renewal=10": "This TTL fits the work. | A pause or a blocked event loop of about 20 s loses the lock. Retry a failed renewal, and stop if the lock is lost. Limit a job’s renewals." + harm,
 		"setup=single ttl=5 work=4":              "The TTL is too short. | It leaves a margin of only 1 s. If a timeout ends the job, a little above that timeout is enough. | Try 15 s",
@@ -109,7 +109,10 @@ func TestTheWordsOfTheConclusion(t *testing.T) {
 		rows := f.rows(s)
 		if c := s.Conclude(rows); c != nil {
 			said := s.DescribeConclusion(say, c, rows)
-			got = strings.TrimSuffix(said.Title+" | "+said.Text+" | "+said.Button+then(say, said.Premise, said.Closing), " | ")
+			got = said.Title + " | " + said.Text + " | " + said.Button + said.Closing
+			if said.Premise != premise {
+				t.Errorf("%s: the premise is %q", typed, said.Premise)
+			}
 		}
 		if got = plain(got); got != want {
 			t.Errorf("%s:\n got %q\nwant %q", typed, got, want)

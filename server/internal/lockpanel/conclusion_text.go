@@ -39,12 +39,12 @@ func (s *Setup) DescribeConclusion(say phrase.Catalog, c *Conclusion, rows []Row
 	sentence := func(key string) string { return say.Say("conclusion."+key, args...) }
 
 	t := ConclusionText{Title: sentence(string(c.Advice))}
+	t.PremiseLink = say.Say("conclusion.checklist.link")
+	t.Premise = say.Say("conclusion.checklist", "link", t.PremiseLink)
 	var keys []string
 	switch c.Advice {
 	case Keep:
 		keys = s.keepKeys(pause > 0, crash > 0)
-		t.PremiseLink = say.Say("conclusion.checklist.link")
-		t.Premise = say.Say("conclusion.checklist", "link", t.PremiseLink)
 		closing := "conclusion.closing"
 		if s.checksTokens() {
 			closing += ".fenced"

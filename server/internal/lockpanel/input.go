@@ -21,10 +21,11 @@ import (
 )
 
 var (
-	errSyntax = errors.New("the value cannot be read")
-	errRange  = errors.New("the value is out of range")
-	errLate   = errors.New("the lock would expire before its renewal")
-	errNoTTL  = errors.New("the lock would never expire")
+	errSyntax   = errors.New("the value cannot be read")
+	errRange    = errors.New("the value is out of range")
+	errLate     = errors.New("the lock would expire before its renewal")
+	errNoTTL    = errors.New("the lock would never expire")
+	errLongWork = errors.New("the work is too long to simulate")
 )
 
 // FieldError reports a value that a field cannot take.
@@ -47,6 +48,9 @@ func (e *FieldError) Say(say phrase.Catalog) string {
 	}
 	if e.cause == errNoTTL {
 		return say.Say("panel.error.no-ttl")
+	}
+	if e.cause == errLongWork {
+		return say.Say("panel.error.long-work", "most", f.show(say, f.most).Text)
 	}
 	if f.options != nil {
 		options := say.Say("rows.error.option", "options", strings.Join(f.options, ", "))
@@ -152,6 +156,9 @@ func (f *field) parse(text string) (n int64, err error) {
 			return 0, errNoTTL
 		}
 		n = int64(d)
+		if f.name == "work" && n > f.most {
+			return 0, errLongWork
+		}
 	case kindCount:
 		n, err = strconv.ParseInt(text, 10, 64)
 	default:

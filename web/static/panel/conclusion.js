@@ -34,7 +34,7 @@ function withLink(text, link, target) {
 
 /** @param {Conclusion} conclusion */
 function drawClosing({ premise = "", premiseLink = "", checklist, closing: text = "", link = "", lesson }) {
-  const gap = premise && !closing.matches(":lang(zh)") ? " " : "";
+  const gap = premise && text && !closing.matches(":lang(zh)") ? " " : "";
   if (closing.textContent === premise + gap + text) return;
   closing.replaceChildren(...withLink(premise, premiseLink, checklist), gap, ...withLink(text, link, lesson));
 }
