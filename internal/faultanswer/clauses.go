@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"lockstep/internal/analysis/lockloss"
 	"lockstep/internal/analysis/plannedfailover"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
@@ -40,10 +41,13 @@ var circumstances = map[string]string{
 const maxClauses = 4
 
 // withOtherFaults returns the clause for a loss, and one for each other fault that the causes name.
-func (r *run) withOtherFaults(loss clause, causes []because.Cause) []clause {
+func (r *run) withOtherFaults(t *lockloss.Hold, loss clause, causes []because.Cause) []clause {
 	clauses := []clause{loss}
 	for _, c := range causes {
 		next := r.faultClause(c)
+		if next.key == "command" {
+			next.text = r.lostOutside(t, c.Event)
+		}
 		if next.key == "dropped" && loss.key == "restarted" {
 			next.nodes = slices.DeleteFunc(slices.Clone(next.nodes), func(id trace.NodeID) bool { return slices.Contains(loss.nodes, id) })
 		}

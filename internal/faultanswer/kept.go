@@ -208,10 +208,17 @@ func (r *run) nextRefusal(t *lockloss.Hold, from *trace.Event) *trace.Event {
 func (r *run) onQuorum(change *trace.Event) finding {
 	t, at := r.holdAt(change, ""), change
 	key, who, lacking := "majority.up", "", 0
+	live := r.start.Engine == "" // its answer stands beside the latest readings
+	if live {
+		at = r.end
+	}
 	if t != nil && t.Lost == nil {
-		at = r.nextRefusal(t, change)
+		at = t.End
+		if !live {
+			at = r.nextRefusal(t, change)
+		}
 		key, who, lacking = "majority.keys", t.Who, len(t.At(at).Vacant)
-		if r.start.Engine == "" && !t.Open { // a live session shows its answer at the end, after the release
+		if live && !t.Open {
 			key = "majority.kept"
 		}
 	}

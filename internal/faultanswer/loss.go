@@ -34,7 +34,7 @@ func (r *run) howLost(t *lockloss.Hold, shown *trace.Event) []clause {
 		causes = append(causes, because.Cause{Kind: because.PausedInSection, Who: t.Who, Event: pause})
 		r.blamed[t] = append(r.blamed[t], pause)
 	}
-	clauses := r.withOtherFaults(loss, causes)
+	clauses := r.withOtherFaults(t, loss, causes)
 	if status := t.At(shown); status.Held && status.Free && t.How != lockloss.SmallQuorum { // with a majority, the other keys would have been enough
 		clauses = append(clauses, clause{key: "small-quorum"})
 	}
@@ -61,9 +61,9 @@ func (r *run) lossClause(t *lockloss.Hold, shown *trace.Event, cause because.Cau
 	watchdog := func(did diagnosis.Renewal) bool {
 		return slices.ContainsFunc(causes, func(c because.Cause) bool { return c.Kind == string(did) })
 	}
-	switch outside := r.lostOutside(t); {
+	switch outside := r.lostOutside(t, t.Lost); {
 	case outside != "":
-		return clause{text: outside}
+		return clause{key: "command", text: outside, who: t.Who}
 	case t.How == lockloss.SmallQuorum:
 		return say("small-quorum")
 	case t.How == lockloss.SplitBrain:

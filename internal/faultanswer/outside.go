@@ -78,16 +78,16 @@ func (c outsideChange) clause(say phrase.Catalog) string {
 	return say.Say("fault-answer."+c[0].What, "nodes", words.List(say, slices.Compact(nodes)), "detail", detail)
 }
 
-// lostOutside returns the clause for a lock that a change from outside has ended, or "".
-func (r *run) lostOutside(t *lockloss.Hold) string {
+// lostOutside returns the clause for the change from outside that cost a hold its key at the event gone, or "".
+func (r *run) lostOutside(t *lockloss.Hold, gone *trace.Event) string {
 	var last *trace.Event
-	for _, e := range r.events[t.Start.Seq:t.Lost.Seq] {
-		if observation.KindOf(e).ChangesKey() && e.Who == string(t.Lost.Node) {
+	for _, e := range r.events[min(t.Start.Seq, gone.Seq):gone.Seq] {
+		if observation.KindOf(e).ChangesKey() && e.Who == string(gone.Node) {
 			last = e
 		}
 	}
-	expiredEarly := last != nil && t.Lost.Kind == trace.Expire && observation.KindOf(last) == observation.TTLShortened
-	if last == nil || (t.Lost.Who != trace.Operator && !expiredEarly) {
+	expiredEarly := last != nil && gone.Kind == trace.Expire && observation.KindOf(last) == observation.TTLShortened
+	if last == nil || (gone.Who != trace.Operator && !expiredEarly) {
 		return ""
 	}
 	return r.outsideClause(last)

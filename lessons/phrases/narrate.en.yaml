@@ -34,6 +34,7 @@ phase.read-clock-again.one: "Step 3 of 5: the node has replied or timed out. {wh
 phase.count: "Step 4 of 5: {who} checks the quorum and the remaining validity."
 phase.work: "Step 5 of 5: {who} holds the lock and starts work."
 phase.work.for: "{who} works for {for}."
+phase.work.open: "{who} is working."
 phase.let-go: "Step 5 of 5: {who}’s attempt failed. It should release on every node, even those that did not reply."
 phase.let-go.one: "Step 5 of 5: {who}’s attempt failed. It sends a release even if the node did not reply."
 phase.wait: "{who} backs off before retrying."

@@ -34,6 +34,7 @@ phase.read-clock-again.one: "Langkah 3/5: nod sudah membalas atau tamat masa. {w
 phase.count: "Langkah 4/5: {who} menyemak kuorum dan baki tempoh sah."
 phase.work: "Langkah 5/5: {who} memegang kunci dan mula bekerja."
 phase.work.for: "{who} bekerja selama {for}."
+phase.work.open: "{who} sedang bekerja."
 phase.let-go: "Langkah 5/5: cubaan {who} gagal. Kunci patut dilepaskan pada semua nod, termasuk yang tidak membalas."
 phase.let-go.one: "Langkah 5/5: cubaan {who} gagal. Kunci tetap dilepaskan walaupun nod tidak membalas."
 phase.wait: "{who} menunggu (backoff) sebelum mencuba semula."

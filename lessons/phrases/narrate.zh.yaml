@@ -34,6 +34,7 @@ phase.read-clock-again.one: "第 3/5 步：节点已响应或超时，{who} 计�
 phase.count: "第 4/5 步：{who} 检查票数和剩余有效期。"
 phase.work: "第 5/5 步：{who} 持有锁，开始执行业务逻辑。"
 phase.work.for: "{who} 执行业务逻辑，耗时 {for}。"
+phase.work.open: "{who} 正在执行业务逻辑。"
 phase.let-go: "第 5/5 步：{who} 加锁失败，应在所有节点上释放锁，包括未响应的节点。"
 phase.let-go.one: "第 5/5 步：{who} 加锁失败，即使节点未响应也发送释放请求。"
 phase.wait: "{who} 退避后重试。"

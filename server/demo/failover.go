@@ -135,6 +135,10 @@ func (r *failoverRun) onEvent(e *trace.Event) {
 	if r.lab.ctx.Err() != nil {
 		return
 	}
+	if holder, _ := r.clientIDs(); e.Who == holder && e.Phase == trace.PhaseWork {
+		e = new(*e)
+		e.Lasts = 0 // the last step ends this work
+	}
 	r.events = append(r.events, *e)
 	if r.hooks.Tell != nil {
 		r.hooks.Tell(e)

@@ -20,6 +20,7 @@ import (
 	"lockstep/internal/analysis/observation"
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/testing/testenv"
+	"lockstep/server/internal/livepage"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/scenario"
@@ -137,7 +138,7 @@ func (x *terminal) intervene(random *rand.Rand) {
 	default:
 		controls := x.lab.controls()
 		c := controls[random.IntN(len(controls))]
-		if err := x.lab.do(c); err != nil && !errors.Is(err, errUnavailable) {
+		if err := x.lab.do(c); err != nil && !errors.Is(err, livepage.ErrUnavailable) {
 			x.Errorf("%v: %v", c, err)
 		}
 		x.Logf("click: %v", c)

@@ -2,7 +2,6 @@ package demo
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -28,8 +27,6 @@ const (
 	verbFailOver   = "fail-over" // its target is a sentinel
 	verbSkip       = "skip"      // has no target
 )
-
-var errUnavailable = errors.New("not available")
 
 // nodeTimeout replaces the scenario's node timeout, which is too short for a busy machine.
 const nodeTimeout = trace.Second
@@ -217,7 +214,7 @@ func (l *Lab) do(c livepage.Control) error {
 	for _, s := range l.servers {
 		l.refresh(s)
 	}
-	unavailable := fmt.Errorf("%q is %w for %q now", c.Verb, errUnavailable, c.Target)
+	unavailable := fmt.Errorf("%q is %w for %q now", c.Verb, livepage.ErrUnavailable, c.Target)
 	if l.ctx.Err() != nil || !slices.Contains(l.controls(), c) {
 		return unavailable
 	}

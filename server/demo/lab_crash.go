@@ -35,7 +35,7 @@ func crashGuide(s situation) labStep {
 		return labStep{name: doneStep}
 	case s.answered && s.works("A"):
 		return act("holder-writes", verbWrite, "A")
-	case s.answered, s.written && s.can(verbAcquire, "A"):
+	case s.answered, s.finished("A", "B"):
 		return labStep{name: doneStep}
 	case len(stopped) > 2:
 		return s.revive(noQuorumStep, stopped...)

@@ -35,7 +35,7 @@ type situation struct {
 	unreadable  []string // those that answer with an error
 	progress    progress
 	holder      string // the client that acquired the lock last
-	answered    bool   // the event that the demo is about has happened
+	answered    bool   // the event that the demo is about has happened, and the servers still bear it out
 	unconfirmed bool   // see [Lab.unconfirmed]
 	written     bool   // a client has changed the resource
 	expired     bool   // no key has any TTL left
@@ -68,7 +68,27 @@ func (l *Lab) situation() situation {
 		}
 		s.persistent = s.persistent || l.unskipped[string(n.ID)] || slices.ContainsFunc(n.Keys, func(k trace.HeldKey) bool { return k.Stays })
 	}
+	// A refusal says nothing about a lock that has lost its quorum since.
+	if first := l.clients[0].id(); s.holder == first && !s.can(verbAcquire, first) && s.progress.gaveUp == "" {
+		s.answered = s.answered && l.hasQuorum(first, s)
+	}
 	return s
+}
+
+// hasQuorum reports whether a client's key is on enough running nodes to keep a rival out. The
+// caller holds l.mu.
+func (l *Lab) hasQuorum(client string, s situation) bool {
+	voters, keys := redlockNodes, 0
+	if l.pair != nil {
+		voters = []string{cmp.Or(l.primary, firstPrimary)}
+	}
+	for _, id := range voters {
+		n := l.state.Node(trace.NodeID(id))
+		if k := n.Key(l.key); k != nil && s.runs(id) && k.Value == l.tokens[client] && (k.Stays || n.Left(k, l.feed.Now()) > 0) {
+			keys++
+		}
+	}
+	return 2*keys > len(voters)
 }
 
 func (s situation) can(verb, target string) bool {
@@ -83,6 +103,12 @@ func (s situation) runs(server string) bool  { return !slices.Contains(s.halted,
 // ends with that client's key in the picture.
 func (s situation) keptOut(first string) bool {
 	return s.mayEndEarly && s.answered && s.works(first) && s.holder == first && !s.written
+}
+
+// finished reports whether the resource has been written, and both clients are idle. Such a run has
+// a result, whichever steps led to it.
+func (s situation) finished(first, second string) bool {
+	return s.written && s.can(verbAcquire, first) && s.can(verbAcquire, second)
 }
 
 func (s situation) readable(server string) bool {
@@ -152,7 +178,7 @@ func redlockGuide(s situation) labStep {
 		return act("holder-writes", verbWrite, "A")
 	case s.works("A"):
 		return act("pause", verbPauseWrite, "A")
-	case s.answered:
+	case s.answered, s.finished("A", "B"):
 		return labStep{name: doneStep}
 	case len(stopped) > 2:
 		return s.revive(noQuorumStep, stopped...)
@@ -196,7 +222,7 @@ func (p *replicaPair) guide(s situation) labStep {
 		return act("holder-writes", verbWrite, first)
 	case s.answered && s.works(first):
 		return act(firstWritesStep, verbWrite, first)
-	case s.answered, promoted && s.can(verbAcquire, first) && !s.unconfirmed:
+	case s.answered, s.finished(first, second) && s.runs(primary), promoted && s.can(verbAcquire, first) && !s.unconfirmed:
 		return labStep{name: doneStep}
 	case misdirected.impasse != nil:
 		return misdirected

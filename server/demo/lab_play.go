@@ -50,7 +50,7 @@ func (l *Lab) followGuide(announce func(step string)) error {
 		if l.next().name != step.name {
 			continue
 		}
-		if err := l.do(*control); err != nil && !errors.Is(err, errUnavailable) || l.ctx.Err() != nil {
+		if err := l.do(*control); err != nil && !errors.Is(err, livepage.ErrUnavailable) || l.ctx.Err() != nil {
 			return errors.Join(err, l.ctx.Err())
 		}
 	}

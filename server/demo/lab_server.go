@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"lockstep/internal/analysis/observation"
+	"lockstep/server/internal/livepage"
 	"lockstep/server/internal/livepage/redislog"
 	"lockstep/server/real"
 	"lockstep/sim/trace"
@@ -112,7 +113,7 @@ func (l *Lab) operate(s *labServer, verb string) (err error) {
 		sent, e.Kind, e.What, e.Data = filepath.Base(program), trace.Heal, trace.WhatRestart, s.disk.data()
 		arguments = s.disk.arguments()
 		if s.accepts() {
-			return errUnavailable // another process has the port, which the next reading records
+			return livepage.ErrUnavailable // another process has the port, which the next reading records
 		}
 		p, err = s.restart(real.Settings{Port: p.Port()})
 	}

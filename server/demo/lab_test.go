@@ -119,10 +119,11 @@ func TestLinkedFailoverLabKeepsTheLock(t *testing.T) {
 func TestGuideRecoversFromALostLock(t *testing.T) {
 	t.Parallel()
 	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
-		return RedlockLab(t.Context(), library, 10*trace.Minute, true, func(*trace.Event) {})
+		return RedlockLab(t.Context(), library, 6*trace.Second, true, func(*trace.Event) {})
 	})
+	l.autoDelay = 0 // so that A's lock expires before its write
 	perform(t, l, "n5", verbKill)
-	perform(t, l, "A", verbAcquire, verbWrite) // leaves A idle, as if its lock had expired
+	perform(t, l, "A", verbAcquire)
 	follow(t, l, "reacquire", "pause")
 }
 

@@ -87,13 +87,13 @@ func (c *manualClient) accept(verbs []string) {
 	c.accepts = verbs
 }
 
-// Sleep lets the presenter end the work in the critical section.
+// Sleep lets the presenter end the work in the critical section, so its event has no length.
 func (c *manualClient) Sleep(phase lock.Phase, d trace.Duration) {
 	if phase != lock.Work {
 		c.Env.Sleep(phase, d)
 		return
 	}
-	c.Report(trace.Event{Kind: trace.Phase, Phase: string(phase), Lasts: d})
+	c.Report(trace.Event{Kind: trace.Phase, Phase: string(phase)})
 	c.lastVerb = c.await(time.After(time.Duration(d)*time.Microsecond), verbWrite, verbPauseWrite)
 }
 

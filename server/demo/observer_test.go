@@ -123,7 +123,7 @@ func TestOutsideInterventions(t *testing.T) {
 			func(t *testing.T, l *Lab) { realtest.Must(t, outside(t, l, "n1", "DEL", l.key)) },
 			func(l *Lab) bool { return len(l.node("n1").Keys) == 0 },
 			[]string{"n1 GET lock:stock-7 (nil)", "B→n1 SET"},
-			trace.VerdictBroken, "DEL removed the key from n1",
+			trace.VerdictBroken, "twice.DEL removed the key from n1, so B acquired the lock too",
 		},
 		"SET": {
 			func(t *testing.T, l *Lab) { realtest.Must(t, outside(t, l, "n1", "SET", l.key, "<b>\x1b")) },

@@ -51,6 +51,15 @@ func (nr narrator) actor(who, activity string) string {
 	return nr.phrases.Say("who.activity", "who", who, "activity", nr.known("activity", activity))
 }
 
+// isOpenEndedWork reports whether a client has read its resource, and works until a presenter lets it write.
+func (nr narrator) isOpenEndedWork() bool {
+	if nr.e.Phase != trace.PhaseWork || nr.e.Lasts > 0 || nr.before == nil {
+		return false
+	}
+	c := nr.before.Client(trace.ClientID(nr.e.Who))
+	return c != nil && c.Phase == trace.PhaseRead
+}
+
 func (nr narrator) phase() string {
 	e := nr.e
 	args := []string{
@@ -65,6 +74,8 @@ func (nr narrator) phase() string {
 		key = nr.waitKey()
 	case e.Phase == trace.PhaseGaveUp:
 		key = nr.giveUpKey()
+	case nr.isOpenEndedWork():
+		key = "phase.work.open"
 	case !nr.usesQuorum(e.Who):
 		key = nr.variant(key, ".single")
 	case nr.distinctNodeCount(e.Who) == 1:

@@ -42,7 +42,8 @@ type guide struct {
 	Text    string
 	Example string // a shell command
 	Next    button
-	Retry   button // unlike Next, not for the clicker
+	Retry   button   // unlike Next, not for the clicker
+	Others  []button // the controls that belong to no machine, unless Next has them
 	Again   button
 
 	Question string   // introduces WhatIf
@@ -64,6 +65,7 @@ func (r *roomSession) guide(say phrase.Catalog, s *trace.State, owner bool) guid
 	} else if awaiting := "livepage.awaiting." + step; say.Has(awaiting) {
 		g.Text = say.Say(awaiting)
 	}
+	g.Others = slices.DeleteFunc(r.source().buttons(say, ""), func(b button) bool { return b == g.Next })
 	if step == StepRefused {
 		g.Next, g.Retry = button{}, g.Next
 	}
@@ -193,10 +195,10 @@ func (r *roomSession) serveCommand(c call) error {
 	}
 	defer r.source().Feed.notify()
 	switch {
+	case cmd.Control != nil && r.source().starter(*cmd.Control) != nil:
+		return r.replaceSource(r.source().starter(*cmd.Control))
 	case r.mode(r.playhead.Load()) != modeLive:
 		return errors.New(c.say.Say("livepage.read-only"))
-	case cmd.Control != nil && r.source().starter(*cmd.Control) != nil:
-		return r.replaceSource(c.say, r.source().starter(*cmd.Control))
 	case cmd.Control != nil && r.source().Do != nil:
 		return r.source().Do(*cmd.Control)
 	case cmd.Action != nil && r.source().Inject != nil:

@@ -81,14 +81,15 @@ func (r *roomSession) panel(at *playhead, v *view, lang string, owner bool) *pan
 	if mode == modeLive {
 		g, p.Taps = r.guide(say, v.state, owner), r.source().taps(v.state)
 	}
-	if r.source().Again != nil && (p.Parts["conclusion"] != "" || mode == modeEnded) {
+	if r.source().Again != nil {
 		g.Again = again.button(say)
-		if g.Next.Label == "" && g.Retry.Label == "" {
+		if over := p.Parts["conclusion"] != "" || mode == modeEnded; over && g.Next.Label == "" && g.Retry.Label == "" {
 			g.Question, g.WhatIf = say.Say("demo.what-if"), r.source().whatIfButtons(say)
 		}
 	}
 	if r.restarting.Load() {
 		g = guide{Step: StepBusy, Text: say.Say("room.demo.starting")}
+		p.Parts["conclusion"] = "" // or the clicker would leave the demo
 	}
 	p.render("guide", g)
 	if atStep := mode == modeLive && g.Step != StepBusy; owner && atStep { // otherwise the last notes stay

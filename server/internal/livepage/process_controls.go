@@ -1,7 +1,7 @@
 package livepage
 
 import (
-	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 
@@ -101,9 +101,9 @@ func (s *Source) processMenu(say phrase.Catalog, th thing.Thing) []menuItem {
 }
 
 // replaceSource shows the source that start returns.
-func (r *roomSession) replaceSource(say phrase.Catalog, start func() (Source, error)) error {
+func (r *roomSession) replaceSource(start func() (Source, error)) error {
 	if r.restarting.Swap(true) {
-		return errors.New(say.Say("room.demo.starting"))
+		return fmt.Errorf("a restart is %w while the demo is starting", ErrUnavailable)
 	}
 	defer r.restarting.Store(false)
 	source, err := start()

@@ -2,6 +2,7 @@ package livepage
 
 import (
 	"context"
+	"errors"
 	"html/template"
 	"net/http"
 	"sync"
@@ -16,6 +17,9 @@ import (
 const (
 	maxCommandBytes = 16 << 10
 	maxUploadBytes  = 256 << 20
+
+	// unavailableHeader marks the reply to an [ErrUnavailable], which a page does not show.
+	unavailableHeader = "Lockstep-Unavailable"
 
 	entryPolicy = "default-src 'none'; script-src 'self'; img-src data:; connect-src 'self'; base-uri 'none'; frame-ancestors 'none'"
 )
@@ -132,6 +136,9 @@ func (r *roomSession) perform(a action, w http.ResponseWriter, request *http.Req
 	if c.role < a.least {
 		http.Error(w, c.say.Say("livepage.forbidden"), http.StatusForbidden)
 	} else if err := a.serve(c); err != nil {
+		if errors.Is(err, ErrUnavailable) {
+			w.Header().Set(unavailableHeader, "true")
+		}
 		http.Error(w, err.Error(), http.StatusBadRequest)
 	}
 }

@@ -7,6 +7,7 @@
 package livepage
 
 import (
+	"errors"
 	"io"
 
 	"lockstep/server/internal/checking/lockcheck"
@@ -61,6 +62,9 @@ type Source struct {
 	Outcome    func() string   // the verdict while the script is finished or no client can acquire the lock, or ""
 	Impasse    func() *Impasse // why the script cannot go on, or nil
 }
+
+// ErrUnavailable means that a control does not apply now, as when a second press repeats the first.
+var ErrUnavailable = errors.New("not available")
 
 // The steps that the page treats differently.
 const (
