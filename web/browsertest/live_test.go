@@ -58,7 +58,7 @@ func runUntilPrinted(t *testing.T, pattern string, n int, args ...string) (match
 }
 
 // liveJS is true once a page shows a running system.
-const liveJS = `document.querySelector("#live-status")?.textContent === "Live" && !!document.querySelector("#live-picture svg")`
+const liveJS = `document.querySelector("#live-status")?.textContent.startsWith("Live") && !!document.querySelector("#live-picture svg")`
 
 // openLiveRoom runs a command with --room and opens both of its links.
 func openLiveRoom(t *testing.T, args ...string) (presenter, viewer *tab) {
@@ -88,6 +88,7 @@ func (b *tab) pressButton(container, label string) {
 // clickRoomAction waits for any visible room button with the action and clicks it.
 func (b *tab) clickRoomAction(action string) {
 	b.t.Helper()
+	b.wait(acceptsInputJS(false))
 	b.wait(fmt.Sprintf(`[...document.querySelectorAll('[data-room-do=%q]')].some(e => e.checkVisibility() && !e.click())`, action))
 }
 

@@ -4,7 +4,7 @@ import { onEvent } from "../../lib/events.js";
 import { hasState, sendCommand, stateOf } from "../../lib/figure.js";
 import { currentBallot, currentChoice, goalOf, isBallot, isCard, keyOf, movesOnStage, onStageChange, ranking, showsRoomRun } from "./ballot-state.js";
 import { stage } from "./dom.js";
-import { until } from "./navigation.js";
+import { until } from "./moves.js";
 import { showsText } from "./outline.js";
 import { shareMiss } from "./playhead.js";
 import { inRoomScene } from "./scene.js";

@@ -7,6 +7,7 @@ import { inDemo, isDemoStarting, markTried, shownDemo, startOfferedDemo, stopDem
 import { onAction, part, say, stage } from "./dom.js";
 import { operateLive } from "./live.js";
 import { onlyScrolls, scrollNote } from "./long-notes.js";
+import { isPressing, withoutPresses } from "./moves.js";
 import { goTo, leaveExtraScene, position, step } from "./navigation.js";
 import { idOf, lesson } from "./outline.js";
 import { progress } from "./position.js";
@@ -14,7 +15,7 @@ import { atOutcome, press } from "./press.js";
 import { foldPreparation } from "./present.js";
 import { onScene } from "./scene.js";
 import { isCurrent, isStageReady, snapshot } from "./snapshot.js";
-import { changed, onChange, report, state } from "./state.js";
+import { onChange, report, state } from "./state.js";
 import { announce, onAnnouncement, recall, remember } from "./tab-memory.js";
 import { isIncomplete, steps } from "./talk.js";
 import { offerTopics } from "./topics.js";
@@ -63,10 +64,6 @@ function execute(command) {
   return command.leave === "run" ? leaveExtraScene() : offerTopics();
 }
 
-let pendingMoves = 0;
-
-export const isPressing = () => pendingMoves > 0;
-
 const ignoresPress = () => isPressing() || isDemoStarting() || !isCurrent();
 
 /** Publishes in data-clicker whether a press would count now ("ready"), or else "pressing" or "waiting". */
@@ -81,21 +78,6 @@ onScene(publish);
 watchState(stage, ["mode", "captionTime", "live"], publish);
 const demoNotice = part("demo-starting");
 if (demoNotice) watchAttributes(demoNotice, ["hidden"], publish);
-
-/**
- * Ignores presses during a move, because they would count from the place that the room is leaving.
- * @param {() => Promise<unknown>} move
- */
-export async function withoutPresses(move) {
-  pendingMoves++;
-  publish();
-  try {
-    await move();
-  } finally {
-    pendingMoves--;
-    changed();
-  }
-}
 
 /**
  * Runs commands in order, and stops at a refusal.

@@ -1,6 +1,7 @@
 // The presenter's controls: projector settings, polls and handover.
 import { all, create, find, setText } from "../../lib/dom.js";
 import { button, onAction, part, role, say, setPressed, show } from "./dom.js";
+import { withoutPresses } from "./moves.js";
 import { step } from "./navigation.js";
 import { titleSlide } from "./outline.js";
 import { isPresenting } from "./present.js";
@@ -36,7 +37,7 @@ let lastPollAction = Promise.resolve();
  * @param {string} name
  * @param {() => unknown} action
  */
-const onPollAction = (name, action) => onAction(name, () => (lastPollAction = lastPollAction.then(action)));
+const onPollAction = (name, action) => onAction(name, () => withoutPresses(() => (lastPollAction = lastPollAction.then(action))));
 
 const closeRound = () => state.room.poll?.phase !== "open" || step({ do: "poll-close" });
 

@@ -5,6 +5,7 @@ import { onEvent } from "../../lib/events.js";
 import { hasState, stateOf, watchState } from "../../lib/figure.js";
 import { asksPrediction, inDemo, offeredDemo } from "./demo.js";
 import { show, stage } from "./dom.js";
+import { until, updateTimeoutMs, withoutPresses } from "./moves.js";
 import { revealLog } from "./redis-log.js";
 import { onBinary, roomURL } from "./socket.js";
 import { changed, onChange, resync, state } from "./state.js";
@@ -29,7 +30,8 @@ const dialog = /** @type {HTMLDialogElement} */ (element("dialog"));
 /** @param {string} path @param {RequestInit} [options] */
 async function request(path, options) {
   const response = await fetch(roomURL(`live/${path}`), options).catch(() => { throw new Error(stateOf(stage).offline); });
-  if (!response.ok) throw new Error(await response.text());
+  const isRepeat = response.headers.has("Lockstep-Unavailable"); // another press has overtaken this one
+  if (!response.ok && !isRepeat) throw new Error(await response.text());
   return response;
 }
 
@@ -71,10 +73,21 @@ function offerTaps() {
   refit();
 }
 
+/** Counts the changes of the controls, by which a command shows that it has taken effect. */
+let revision = 0;
+let failedAt = 0;
+
+/** An error goes when the demo moves on, unless that change may be the effect of the failed command itself. */
+function controlsChanged() {
+  revision++;
+  if (performance.now() - failedAt > updateTimeoutMs) setText(element("error"), "");
+}
+
 /** @param {Panel} panel */
 function drawPanel({ parts: { conclusion: latest, ...parts }, taps: commands = {}, mode, status, predicts, whatIf, full, outdated }) {
   const past = mode === "rewound" || mode === "recording";
   stateOf(stage).liveMode = mode;
+  if (parts.guide !== shown.get("guide") || JSON.stringify(commands) !== JSON.stringify(taps)) controlsChanged();
   for (const [name, html] of Object.entries(parts)) setPart(name, html);
   revealLog();
   taps = commands;
@@ -165,6 +178,7 @@ async function showErrorOf(action) {
   try {
     await action();
   } catch (error) {
+    failedAt = performance.now();
     setText(element("error"), /** @type {Error} */ (error).message);
     element("error").scrollIntoView({ block: "nearest" });
   }
@@ -183,7 +197,19 @@ async function openMenu(thing) {
 function send(command) {
   dialog.close();
   stepped = Boolean(state.room.poll);
-  return request("command", { method: "POST", body: command });
+  const before = revision;
+  return withoutPresses(async () => {
+    await request("command", { method: "POST", body: command });
+    await until(() => revision !== before);
+  });
+}
+
+/**
+ * The second half of a double click would perform the following step, or restart the node that the first half has killed.
+ * @param {MouseEvent} event
+ */
+function ignoreDoubleClick(event) {
+  if (event.detail === 2 && /** @type {Element} */ (event.target).closest("[data-command], #live-picture")) event.stopPropagation();
 }
 
 if (stateOf(stage).live) {
@@ -195,6 +221,7 @@ if (stateOf(stage).live) {
   });
   watchState(stage, ["behind"], drawConclusion);
 
+  addEventListener("click", ignoreDoubleClick, true);
   on(stage, "click", async ({ target }) => {
     const data = /** @type {Element} */ (target).closest("button")?.dataset;
     if (data?.menu) await openMenu(data.menu);

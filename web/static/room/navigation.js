@@ -3,45 +3,30 @@ import { sendCommand, stateOf } from "../../lib/figure.js";
 import { inDemo } from "./demo.js";
 import { stage } from "./dom.js";
 import { captionTime, inRounds, isVariant } from "./guide.js";
+import { until, updateTimeoutMs } from "./moves.js";
 import { addressOf, currentSlide, showsText, slides } from "./outline.js";
 import { locate, timeOf } from "./position.js";
 import { inExtraScene, inRoomScene, onScene, sceneTemplate } from "./scene.js";
 import { snapshot, viewerReady } from "./snapshot.js";
 import { send } from "./socket.js";
-import { onChange, report, state } from "./state.js";
+import { onUpdate, report, state } from "./state.js";
 import { ownPart, steps } from "./talk.js";
 
 /** @typedef {import("./talk.js").Step} Step */
 
-const updateTimeoutMs = 1_000;
 const runTimeoutMs = 5_000;
-
-/** @type {Set<() => void>} */
-const waiting = new Set();
-const checkAll = () => waiting.forEach((check) => check());
-onChange(checkAll);
-new MutationObserver(checkAll).observe(stage, { attributes: true });
-
-/**
- * @param {() => unknown} condition
- * @returns {Promise<void>} resolves once it holds, or after the timeout
- */
-export const until = (condition, timeoutMs = updateTimeoutMs) => new Promise((resolve) => {
-  const check = () => condition() && finish();
-  const timer = setTimeout(finish, timeoutMs);
-  function finish() {
-    waiting.delete(check);
-    clearTimeout(timer);
-    resolve();
-  }
-  waiting.add(check);
-  check();
-});
 
 function summary() {
   const { scene, run, screen, poll } = state.room;
   return JSON.stringify([scene?.index, run?.n, screen?.slide, poll?.id, poll?.phase, Boolean(poll?.shown), poll?.right]);
 }
+
+// A refusal is about where the room was, even if another window has moved it on.
+let lastSummary = "";
+onUpdate(() => {
+  if (summary() !== lastSummary) state.refusal = "";
+  lastSummary = summary();
+});
 
 /**
  * Sends a command and waits for its effect. The acknowledgement can arrive first, and a
@@ -52,7 +37,7 @@ export async function step(command) {
   const before = summary();
   const refusal = await send(command).then(() => "", ({ message }) => message);
   const isMoot = command.do === "poll-end" && refusal === "no-poll"; // a ballot also ends by itself
-  report(isMoot ? "" : refusal);
+  report(isMoot || summary() !== before ? "" : refusal);
   if (refusal && !isMoot) return false;
   await until(() => summary() !== before);
   return true;

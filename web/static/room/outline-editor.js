@@ -2,8 +2,9 @@
 import { setText } from "../../lib/dom.js";
 import { stateOf } from "../../lib/figure.js";
 import { outlineKey, parseSaved, readLocal, writeLocal } from "../../lib/saved.js";
-import { presses, withoutPresses } from "./clicker.js";
+import { presses } from "./clicker.js";
 import { button, onAction, part, say, setPressed, show, stage } from "./dom.js";
+import { withoutPresses } from "./moves.js";
 import { enterSlide, step } from "./navigation.js";
 import { choice, choose, currentSlide, isChosen, isDefault, lesson, nameOf } from "./outline.js";
 import { post } from "./socket.js";

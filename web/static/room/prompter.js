@@ -2,9 +2,10 @@
 import { all, find, setText } from "../../lib/dom.js";
 import { stateOf, watchState } from "../../lib/figure.js";
 import { showsRoomRun } from "./ballot-state.js";
-import { isPressing, presses, upcoming } from "./clicker.js";
+import { presses, upcoming } from "./clicker.js";
 import { button, onAction, part, show, stage } from "./dom.js";
 import { inRounds } from "./guide.js";
+import { isPressing } from "./moves.js";
 import { currentSlide } from "./outline.js";
 import { isPresenting } from "./present.js";
 import { hasEnded, onChange, state } from "./state.js";

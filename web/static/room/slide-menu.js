@@ -1,7 +1,8 @@
 // "Go to a slide": a menu of the talk's ticked slides and demos, and of the choices in the rounds.
-import { isPressing, run } from "./clicker.js";
+import { run } from "./clicker.js";
 import { inDemo } from "./demo.js";
 import { part, render } from "./dom.js";
+import { isPressing } from "./moves.js";
 import { position } from "./navigation.js";
 import { currentSlide, isChosen } from "./outline.js";
 import { isPresenting } from "./present.js";

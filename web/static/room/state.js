@@ -43,7 +43,7 @@ export const onUpdate = (listener) => void updateListeners.push(listener);
 export const changed = () => preserveFocus(() => changeListeners.forEach((listener) => listener()));
 
 /**
- * Sends a user's command. A refusal stays on screen until a later command succeeds.
+ * Sends a user's command. A refusal stays on screen until a later command succeeds, or the room moves.
  * @param {import("./frames.js").Command} command
  * @returns {Promise<boolean>} whether the server accepted it
  */
