@@ -177,12 +177,22 @@ func TestAPromotionsMarkCrossesNoText(t *testing.T) {
 }
 
 func TestALateReleaseIsDrawnWithoutAnOverlap(t *testing.T) {
-	r := &run.Run{Scenario: "shared-report", Params: []run.Param{
-		{Name: "clients.B.work.takes", Value: "4s"},
-		{Name: "faults", Value: "[{when: {kind: leave, who: A}, pause: {client: A, for: 6s}}]"},
-		{Name: run.ProgramParam, Value: string(must(fs.ReadFile(lessons.FS, "code/exercises/release/solution.mjs")))},
-	}}
-	events := because.Pointers(must(must(scenario.Open(lessons.FS)).Play(nil, r, 0)))
+	files := fstest.MapFS{
+		"code/release.mjs": {Data: must(fs.ReadFile(lessons.FS, "code/exercises/release/solution.mjs"))},
+		"scenarios/late.yaml": {Data: []byte(`
+id: late
+title: {en: A late release}
+cluster: {single: {}}
+network: {latency: 1ms}
+program_file: release.mjs
+clients:
+  - {id: A, work: {on: report, takes: 1s}}
+  - {id: B, start: 300ms, work: {on: report, takes: 4s}}
+resources: {report: {kind: file}}
+faults: [{when: {kind: leave, who: A}, pause: {client: A, for: 6s}}]
+`)},
+	}
+	events := because.Pointers(must(must(scenario.Open(files)).Play(nil, &run.Run{Scenario: "late"}, 0)))
 	if got := picture(&timechart.View{Chart: timechart.New(events, english(), timechart.Frame{})}, end); !strings.Contains(got, "release leaves B’s key") {
 		t.Errorf("the chart lacks A's release: %s", got)
 	}

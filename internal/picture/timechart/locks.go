@@ -319,6 +319,8 @@ func (l *lockLanes) readLeftover(lease *history.Lease, row int) {
 // readSharing labels what a client does to another's lock without changing it: a database grants it
 // again within one pooled session, or a release finds the wrong token.
 func (l *lockLanes) readSharing() {
+	onlyWaits := l.last().Verdict == trace.VerdictStuck && l.last().Why != trace.EndAsked
+	unharmed := l.passed() || onlyWaits || l.onlyOverlaps()
 	for _, f := range l.h.Effects {
 		from := l.clientRow(f.Who)
 		if from < 0 || f.Prior == nil || f.Prior != f.Lease || f.Prior.Owner == f.Who || l.quorum > 0 || l.leaseRow(f.Prior) < 0 {
@@ -332,7 +334,7 @@ func (l *lockLanes) readSharing() {
 		case f.Purpose == trace.ToAcquire && f.OK && l.start.Nodes[0].Role == trace.RoleDatabase:
 			l.addMark(row, nobody, f.T, flagMark, "")
 			l.addNote(row, f.T, warning, l.say("same-session", "who", f.Who, "owner", f.Prior.Owner)).centered = true
-		case f.Purpose == trace.ToRelease && !f.OK && slices.ContainsFunc(l.h.Holds, releases) && (l.onlyOverlaps() || l.passed()):
+		case f.Purpose == trace.ToRelease && !f.OK && slices.ContainsFunc(l.h.Holds, releases) && unharmed:
 			l.arrows = append(l.arrows, arrow{from: from, to: row, who: l.rows[from].who, sent: f.T, at: f.T, lost: true, guarded: true})
 			l.addNote(from, f.T, good, l.say("spares-key", "who", f.Who, "owner", f.Prior.Owner))
 		}
