@@ -80,3 +80,4 @@ feedback.crashed.no-ttl: "{owner} crashed at {t}. {command} had left its key wit
 feedback.crashed.ttl: "{owner} crashed at {t}, and its key had not expired yet: {command} set a TTL of {ttl}."
 feedback.outlasted.ttl: "{who}’s key did not expire during its pause, because {command} had set a TTL of {ttl}."
 feedback.outlasted.no-ttl: "{who}’s key did not expire during its pause, because {command} had left it without a TTL."
+feedback.still-cached: "“{key}” was still cached at {t}. Check that it gets a TTL, and in which unit."

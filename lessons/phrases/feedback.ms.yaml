@@ -80,3 +80,4 @@ feedback.crashed.no-ttl: "{owner} ranap pada {t}. {command} meninggalkan key tan
 feedback.crashed.ttl: "{owner} ranap pada {t}, dan key itu belum luput: {command} menetapkan TTL {ttl}."
 feedback.outlasted.ttl: "Key {who} tidak luput semasa ia terjeda, kerana {command} menetapkan TTL {ttl}."
 feedback.outlasted.no-ttl: "Key {who} tidak luput semasa ia terjeda, kerana {command} tidak menetapkan TTL."
+feedback.still-cached: "“{key}” masih ada dalam cache pada {t}. Pastikan ia diberi TTL, dan semak unitnya."

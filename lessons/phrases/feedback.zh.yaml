@@ -80,3 +80,4 @@ feedback.crashed.no-ttl: "{owner} 在 {t} 崩溃。{command} 写入的键没有 
 feedback.crashed.ttl: "{owner} 在 {t} 崩溃，但它的键还没过期：{command} 把 TTL 设成了 {ttl}。"
 feedback.outlasted.ttl: "{who} 停顿期间键没有过期，因为{command} 把 TTL 设成了 {ttl}。"
 feedback.outlasted.no-ttl: "{who} 停顿期间键没有过期，因为{command} 没有设置 TTL。"
+feedback.still-cached: "到 {t}，“{key}”仍在缓存中。请确认设置了 TTL，并且单位正确。"

@@ -3,11 +3,14 @@ package feedback
 import (
 	"slices"
 
+	"lockstep/internal/analysis/history"
 	"lockstep/server/internal/course/goaltext"
 	"lockstep/sim/because"
 	"lockstep/sim/goal"
 	"lockstep/sim/trace"
+	"lockstep/web/narrate"
 	"lockstep/web/verdict"
+	"lockstep/web/words"
 )
 
 // trafficMiss explains a claim that a run with traffic contradicts. It reports false for a claim
@@ -23,6 +26,8 @@ func (x *explainer) trafficMiss(m goal.Miss) (finding, bool) {
 		f := finding{actual: verdict.Figures(x.c, events), event: x.end()}
 		if m.Event != nil {
 			f.event = m.Event
+		} else if m.Kind == "queries" {
+			f.cause, f.blamed = x.stillCached()
 		}
 		return f, true
 	case m.Kind == "violated" && m.Not:
@@ -39,4 +44,20 @@ func (x *explainer) trafficMiss(m goal.Miss) (finding, bool) {
 func (x *explainer) trafficViolation(v *trace.Event) finding {
 	e := verdict.ExplainViolation(x.c, x.events, v)
 	return finding{actual: e.What, event: v, cause: e.Cause, blamed: e.Blamed()}
+}
+
+// stillCached explains too few queries by the key that spared the last read its query, and returns the
+// command that stored it. It returns "" and nil if there is no such key.
+func (x *explainer) stillCached() (string, *trace.Event) {
+	requests := history.Read(x.events).Requests
+	if len(requests) == 0 {
+		return "", nil
+	}
+	last := requests[len(requests)-1]
+	i := slices.IndexFunc(last.Effects, func(u *history.Effect) bool { return u.Exists() && !u.Stored() && u.Setter != nil })
+	if i < 0 || last.Arrival.Op != trace.OpRead || len(last.Queries) > 0 {
+		return "", nil
+	}
+	hit := last.Effects[i]
+	return x.say("still-cached", "key", narrate.Value(hit.After.Name), "t", words.RoundedTime(x.c, hit.T)), hit.Setter.Event
 }

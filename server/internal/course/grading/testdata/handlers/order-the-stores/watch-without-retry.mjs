@@ -1,5 +1,5 @@
 // fails: 9
-// says: paused B for 1 s after WATCH
+// says: paused B for 1.5 s after WATCH
 // says: stale value
 // Drops the newer value when WATCH conflicts.
 import { createClient } from "redis";

@@ -1,5 +1,5 @@
 // fails: 10
-// says: expired
+// says: each expiry costs
 // blames: redis.set
 import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
@@ -17,7 +17,7 @@ const RELEASE = `
 async function rebuild(key) {
   const row = await db.get(key);
   const json = JSON.stringify(row?.value ?? null);
-  await redis.set(`product:${key}`, json, { EX: row ? 60 : 2 });
+  await redis.set(`product:${key}`, json, { EX: row ? 60 : 9 });
   return json;
 }
 

@@ -1,4 +1,5 @@
 // fails: 8
+// says: was still cached
 // says: quer
 import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
