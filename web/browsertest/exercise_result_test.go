@@ -62,6 +62,9 @@ func TestExerciseLeadsFromASlipToTheLesson(t *testing.T) {
 	p.press(kb.Tab)
 	p.press(kb.Escape)
 	p.wait(`document.activeElement.matches("#checks-fold[aria-expanded=false]")`)
+	p.waitNavigation(func() { eval[bool](p.tab, `(location.reload(), true)`) })
+	p.waitEditorReady()
+	p.waitText("#exercise-continue", "Continue the lesson")
 	p.write("// edited")
 	p.waitText("#program-run", "Run checks")
 }

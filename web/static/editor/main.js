@@ -452,6 +452,15 @@ async function followStage() {
   if (results === before && (previous.link || !results.problem)) showResults(arrived && reply.probe ? { ...reply, problem: undefined } : reply);
   refresh();
   if (reply.probe && !previous.link && !inFlight && report) check(false); // for the replay's story
+  const reloaded = linked && !previous.link && !foreign && isCurrent(reply);
+  if (checks && reloaded && !inFlight) restoreGrade();
+}
+
+/** Grades the learner's last code again, and leaves the picture where the address has put it. */
+async function restoreGrade() {
+  const reply = await submit("run");
+  if (reply) showGrade(reply, false);
+  refresh();
 }
 
 // ---- Start ----
