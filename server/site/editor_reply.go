@@ -92,7 +92,7 @@ func describeResult(library *scenario.Library, c phrase.Catalog, result *grading
 	}
 	if reply.Problem != nil && reply.Problem.kind == trace.FailException {
 		events := because.Pointers(result.Events)
-		if e := because.FirstFailure(events); e != nil && diagnosis.ForgottenTimer(events, e) {
+		if e := because.FirstFailure(events); e != nil && (diagnosis.ForgottenTimer(events, e) || diagnosis.ClosedClient(events, e)) {
 			reply.Problem.Advice = verdict.Advice(c, events)
 		}
 	}

@@ -15,7 +15,7 @@ func TestFailedExerciseOpensAtItsMistake(t *testing.T) {
 	p.waitEditorReady()
 	solution := eval[string](p.tab, `document.getElementById("program").dataset.solution`)
 	before, _, _ := strings.Cut(solution, "const RELEASE")
-	p.run(before + "if (await redis.get(key) === token)\nawait redis.del(key);\nawait redis.quit();")
+	p.run(before + "if (await client.get(key) === token)\nawait client.del(key);\nawait client.quit();")
 
 	const failed = ".program-checks [aria-current=true]"
 	p.wait(`document.querySelector("` + failed + `")?.dataset.state === "failed"`)
