@@ -84,6 +84,8 @@ func TestTheLargestExerciseFitsInMalay(t *testing.T) {
 		p.run("const (")
 		p.waitInViewport("#exercise-actual")
 		p.waitInViewport("#program-run")
+		p.enterOn("#exercise-line")
+		p.wait(`(code => code.top >= 0 && code.bottom <= document.querySelector(".exercise-bar").getBoundingClientRect().top)(document.querySelector(".program-source").getBoundingClientRect())`)
 	}
 }
 

@@ -57,7 +57,11 @@ const checks = exercise?.createChecks({
     refresh();
     reveal("program-picture");
   },
-  focus: (line) => editor.focus(line),
+  focus(line) {
+    document.querySelector(".program-source")?.scrollIntoView({ block: "nearest" });
+    editor.reveal(line);
+    editor.focus(line);
+  },
   reveal: (line) => editor.reveal(line),
   refresh,
 });
