@@ -11,6 +11,7 @@ import (
 	"lockstep/internal/picture/timechart"
 	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
+	"lockstep/wasm/viewer"
 	"lockstep/web/player"
 	"lockstep/web/scene"
 )
@@ -75,7 +76,7 @@ func (f *figure) updateTimeline(s *trace.State) *timechart.View {
 	}
 	charted := s.HasTraffic() && depiction.Choose(s.History[0], string(detail)).Charted
 	if f.stageView != nil && (t.view == nil || t.view.Chart != view.Chart) {
-		f.root.Call("toggleAttribute", "data-charted", charted)
+		f.page.changes.flag(f.parts[viewer.Root], "data-charted", charted)
 	}
 	view.Lanes = requested || charted
 	switch {
