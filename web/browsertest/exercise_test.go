@@ -78,8 +78,8 @@ func TestAnExerciseStartsQuietlyAndStatesACauseOnce(t *testing.T) {
 	p.activate("#checks-fold")
 	p.waitText(".program-checks", "Same cause")
 	report := eval[string](p.tab, `document.querySelector(".program-checks").textContent`)
-	if strings.Count(report, "Actual:") != 1 || strings.Count(report, "Same cause") != 2 || strings.Contains(report, "timely-renewal") {
-		t.Errorf("want one cause for three checks, and no id: %s", report)
+	if strings.Count(report, "Actual:") != 2 || strings.Count(report, "Same cause") != 2 || strings.Contains(report, "timely-renewal") {
+		t.Errorf("want one cause for three checks, another for the skipped release, and no id: %s", report)
 	}
 }
 
