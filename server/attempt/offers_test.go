@@ -93,8 +93,8 @@ func TestIdempotencyCardsNameTheirKey(t *testing.T) {
 		}
 	}
 	want := []string{
-		"paid-once 1: Random key, Idempotency key: one per client: false",
-		"paid-once 4: Invoice key, Idempotency key: charge:42: true",
+		"paid-once 1: Random key, A UUID for each client: false",
+		"paid-once 4: Invoice key, Both send charge:42: true",
 		"buy-the-right-thing 3: Random key, Idempotency key: one per client: false",
 		"charge-once 3: Random key, Idempotency key: one per client: false",
 		"last-word 2: Idempotency key, One key for each order: false",

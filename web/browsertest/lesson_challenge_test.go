@@ -77,6 +77,26 @@ func TestChallengesArePlayedInTheLesson(t *testing.T) {
 	}
 }
 
+func TestFourCardsFitAPhoneAfterTwoLosses(t *testing.T) {
+	t.Parallel()
+	f := serve(t)
+	for _, lang := range []string{"en", "ms", "zh"} {
+		runParallel(t, lang, func(t *testing.T) {
+			b := open(t, f.address+lang+"/lesson/locks-and-idempotency", smallPhone)
+			b.clickOn("#paid-once [data-part=try]")
+			b.wait(inFrame("#stage[data-mode=paused], #stage[data-mode=ended]"))
+			for _, card := range []string{".repair-card:nth-child(1)", ".repair-card:nth-child(3)"} {
+				b.pressInFrame(card)
+				b.wait("(" + skipJS(inFrame("#stage"), "missed") + ") && " + inFrame(card+".failed"))
+			}
+			b.wait(`(card => card.offsetTop === card.previousElementSibling.offsetTop &&
+				card.getBoundingClientRect().bottom <= card.ownerDocument.defaultView.innerHeight)(` + inFrame(".repair-card:nth-child(4)") + ")")
+			b.pressInFrame(".repair-card:nth-child(4)")
+			b.wait(skipJS(inFrame("#stage"), "solved"))
+		})
+	}
+}
+
 func TestChallengeDialogScrollsIntoView(t *testing.T) {
 	t.Parallel()
 	b := open(t, serve(t).address+"en/lesson/stuck-locks", smallScreens[0])
