@@ -1,4 +1,4 @@
-// Command readme prints the README's picture of a round.
+// Command readme prints web/README.md's picture of a round.
 //
 //	go run ./web/readme > web/readme/shop.svg
 //

@@ -19,7 +19,7 @@ import (
 
 // bundledFiles are copied from the checkout into every archive, and into the main npm package. They
 // include every file that the README and the manual link to, except for the source.
-var bundledFiles = []string{"README.md", "web/readme/shop.svg", "web/readme/*.png", "docs/*.md", "server/deploy/lockstep.service", "server/deploy/nginx.conf"}
+var bundledFiles = []string{"README.md", "web/readme/*.png", "docs/*.md", "server/deploy/lockstep.service", "server/deploy/nginx.conf"}
 
 // sourceLink matches the README's links into the source, whose text is the path that they lead to.
 var sourceLink = regexp.MustCompile("\\[(`[\\w./]+`)\\]\\((?:server|sim)/[\\w./]+\\)")

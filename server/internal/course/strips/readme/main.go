@@ -1,4 +1,4 @@
-// Command readme draws the README's picture of a round: the story of the first card of the
+// Command readme draws web/README.md's picture of a round: the story of the first card of the
 // rounds, above its strips. web/readme runs it.
 package main
 
