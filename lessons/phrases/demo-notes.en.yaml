@@ -44,7 +44,7 @@ demo.notes.any.refused: "Point at the last SET in the log. The client did not ge
 demo.notes.any.impasse: "Point at the reason above the log, and ask how the class would notice this state in production."
 demo.notes.failover-wait.first: "A sends SET, and then WAIT 1 1000 on the same connection: wait up to a second for one replica. WAIT covers only its own connection’s writes, so in a new redis-cli it proves nothing."
 demo.notes.failover-wait.kill-unconfirmed: "Point at WAIT’s reply: 0 replicas have the key. Redis does not undo the SET, so the client releases the key itself and does no work. Ask whether B will do better after the failover."
-demo.notes.failover-wait.promotion: "B will send WAIT too. Ask which replica could confirm its key."
+demo.notes.failover-wait.promotion: "If its SET succeeds, B will send WAIT too. Ask which replica could confirm its key."
 demo.notes.failover-wait.done: "Point at the stock. WAIT protects the lock at the cost of availability."
 demo.notes.failover-wait.done.refused: "B gets 0, and so does every client until n2 has a replica that acknowledges its writes."
 demo.notes.failover-wait.remedy: "WAIT does not cover everything. With a second replica, Sentinel can promote one that lacks the key. A primary that restarts empty erases its replica’s copy. And a pause can still outlast the TTL."

@@ -44,7 +44,7 @@ demo.notes.any.refused: "Tunjuk SET terakhir dalam log. Klien tidak memperoleh k
 demo.notes.any.impasse: "Tunjuk sebab di atas log, dan tanya bagaimana kelas akan mengesan keadaan ini dalam produksi."
 demo.notes.failover-wait.first: "A menghantar SET, kemudian WAIT 1 1000 pada sambungan yang sama: tunggu satu replika selama paling lama sesaat. WAIT hanya meliputi penulisan sambungannya sendiri, jadi dalam redis-cli yang baharu ia tidak membuktikan apa-apa."
 demo.notes.failover-wait.kill-unconfirmed: "Tunjuk balasan WAIT: 0 replika mempunyai key itu. Redis tidak membatalkan SET, jadi klien sendiri melepaskan key itu dan tidak bekerja. Tanya sama ada B akan berjaya selepas failover."
-demo.notes.failover-wait.promotion: "B juga akan menghantar WAIT. Tanya replika mana yang boleh mengesahkan key B."
+demo.notes.failover-wait.promotion: "Jika SET berjaya, B juga akan menghantar WAIT. Tanya replika mana yang boleh mengesahkan key B."
 demo.notes.failover-wait.done: "Tunjuk stok. WAIT melindungi kunci dengan mengorbankan ketersediaan."
 demo.notes.failover-wait.done.refused: "B mendapat 0, dan begitu juga setiap klien sehingga n2 mempunyai replika yang mengesahkan penulisannya."
 demo.notes.failover-wait.remedy: "WAIT tidak meliputi semuanya. Dengan replika kedua, Sentinel boleh menaikkan replika yang tiada key itu. Induk yang dimulakan semula tanpa data memadamkan salinan replikanya. Jeda juga masih boleh melebihi TTL."

@@ -44,7 +44,7 @@ demo.notes.any.refused: "指出日志中最后一条 SET。客户端没有获取
 demo.notes.any.impasse: "指出日志上方给出的原因，问问大家在生产环境中如何发现这种状态。"
 demo.notes.failover-wait.first: "A 先发送 SET，再在同一个连接上发送 WAIT 1 1000，即最多等一秒，等一个从节点确认。WAIT 只针对本连接的写入，所以在新开的 redis-cli 里执行它说明不了问题。"
 demo.notes.failover-wait.kill-unconfirmed: "指出 WAIT 的响应：有 0 个从节点收到了键。Redis 不会撤销 SET，所以客户端自己释放锁，不执行业务逻辑。问问大家，故障转移之后 B 能否成功。"
-demo.notes.failover-wait.promotion: "B 也会发送 WAIT。问问大家，哪个从节点能确认它的键。"
+demo.notes.failover-wait.promotion: "如果 SET 成功，B 也会发送 WAIT。问问大家，哪个从节点能确认它的键。"
 demo.notes.failover-wait.done: "指出库存。WAIT 以牺牲可用性为代价来保护锁。"
 demo.notes.failover-wait.done.refused: "B 收到 0。在 n2 有从节点确认写入之前，所有客户端都会收到 0。"
 demo.notes.failover-wait.remedy: "WAIT 并不能解决所有问题。有第二个从节点时，哨兵可能提升没有这个键的那一个。主节点重启后数据为空，会清掉从节点上的副本。停顿也仍可能超过 TTL。"

@@ -40,7 +40,7 @@ func TestTypedDurations(t *testing.T) {
 }
 
 func TestWorkBeyondTheLimitGetsAdvice(t *testing.T) {
-	const advice = "Work of over 60 min needs a short TTL and a watchdog. Enter 60 min, and turn on Watchdog."
+	const advice = "Work of over 60 min needs a short TTL and a watchdog. Enter 60 min as the work, and turn on Watchdog."
 	const outside = "Enter 1 ms to 60 min, with its unit."
 	for typed, want := range map[string]string{"3h": advice, "61 min": advice, "1 day": advice, "30000": outside, "0": outside} {
 		_, err := Configure(coursetest.Library(t), run.Run{Scenario: "shop"}, url.Values{"ttl": {"2h"}, "work": {typed}})
