@@ -66,6 +66,22 @@ func (c *checker) longestTTL() (ttl trace.Duration) {
 	return ttl
 }
 
+// tokenIsFromResource reports whether the token that reaches the work is one that the resource issued.
+// A counter in Redis may have the same value, so it is advanced to see whether the token follows.
+func (c *checker) tokenIsFromResource() bool {
+	var advances []run.Action
+	for _, cmd := range c.solo.changes(c.subject, moment{}, c.section.enter) {
+		if !cmd.onLock {
+			advances = append(advances, operate(cmd.node, 0, cmd.fact.Ran.Cmd...))
+		}
+	}
+	if !c.solo.resourceIssuesTokens || advances == nil {
+		return c.solo.resourceIssuesTokens
+	}
+	s := c.play(plan{roles: []role{c.holder(0)}, actions: advances, until: c.section.leave.at.Add(settle)}).section(c.subject)
+	return s == nil || s.fence == c.section.fence
+}
+
 // probeFencing tries to give a later holder a token that is not higher.
 func (c *checker) probeFencing() []result {
 	if c.section.fence == 0 {
@@ -86,7 +102,7 @@ func (c *checker) probeFencing() []result {
 	if !c.released(c.solo, c.section) {
 		next = c.rivalAfterLease(c.solo, c.section.leave.at)
 	}
-	grant := grants[0]
+	grant, fromResource := grants[0], c.tokenIsFromResource()
 	results := c.all(
 		func() []result { return judge("order", plan{roles: []role{c.holder(0), next}}) },
 		func() []result {
@@ -125,7 +141,7 @@ func (c *checker) probeFencing() []result {
 				arrive := c.midWork(rival).Add(shortWork) // after the rival has finished
 				if grant.sent.at < step[0].sent.at {
 					// A resource cannot issue its token in one step with the lock, and a late one costs only a retry.
-					if c.lease == 0 || c.lease > maxLease || c.solo.resourceIssuesTokens {
+					if c.lease == 0 || c.lease > maxLease || fromResource {
 						return nil
 					}
 					rival = c.rivalAfterLease(c.solo, step[0].sent.at)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/sim/run"
+	"lockstep/sim/trace"
 )
 
 // probeLateGrants makes a majority of the nodes, and then all of them, set A's key but reply late.
@@ -22,9 +23,12 @@ func (c *checker) probeLateGrants() []result {
 }
 
 func (c *checker) playLateGrants(grants []*command) []result {
+	// The delays add up for a client that asks its nodes in turn, and its first key must outlast them.
+	turns := slices.CompactFunc(slices.Clone(grants), func(a, b *command) bool { return a.sent.at == b.sent.at })
+	late := min(c.ttl/4, settle, c.ttl*3/4/trace.Duration(max(len(turns), 1)))
 	var actions []run.Action
 	for _, grant := range grants {
-		actions = append(actions, delayReply(grant, min(c.ttl/4, settle)))
+		actions = append(actions, delayReply(grant, late))
 	}
 	h := c.play(plan{roles: []role{c.holder(0)}, actions: actions, until: c.section.leave.at.Add(c.ttl + settle)})
 	for _, lease := range h.lock().Abandoned(c.subject) {

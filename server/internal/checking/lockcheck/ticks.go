@@ -46,7 +46,7 @@ func (c *checker) namesTick(key string) bool {
 // just after it. A key that stays is meant to allow each tick once, so that is no finding.
 func (c *checker) probeNextTick() []result {
 	if releaseOf(c.solo, c.section) == nil {
-		return []result{inapplicable(MutualExclusion, text("skip.tick-key"))}
+		return nil
 	}
 	if c.cluster.sentinel { // hours of heartbeats would exceed a run's limits
 		return []result{confirm(MutualExclusion, false, "contention")}
@@ -92,10 +92,16 @@ func (c *checker) judgeAsScheduledJob(results []result) []result {
 		}
 		return results
 	}
-	if kept, _ := heaviest(results, ReleaseAfterWork); !perTick || !kept.isWarning() {
+	kept, _ := heaviest(results, ReleaseAfterWork)
+	leftToExpire := kept.isWarning() || (c.options.NoRelease && c.ttl > 0)
+	if !perTick || !leftToExpire {
 		return results
 	}
-	for _, id := range []ID{UniqueToken, ReleaseAfterWork, ReleaseOnError, TTLBounded, CrashRecovery} {
+	needless := []ID{UniqueToken, ReleaseAfterWork, ReleaseOnError, TTLBounded, CrashRecovery}
+	if outlastsWork := c.longWork() < 3*c.period(); outlastsWork && len(c.renewals) == 0 {
+		needless = append(needless, TimelyRenewal)
+	}
+	for _, id := range needless {
 		if r, _ := heaviest(results, id); r.skipped != nil || r.isWarning() {
 			results = append(filter(results, func(r result) bool { return r.id != id }), inapplicable(id, text("skip.tick-key")))
 		}

@@ -46,6 +46,9 @@ async function locked(key) {
 			if tt.finding == "" && len(r.Findings) > 0 || tt.finding != "" && !found {
 				t.Errorf("got %v, want %q", summarize(r), tt.finding)
 			}
+			if tt.finding == "" && !slices.Contains(r.Passed, MutualExclusion) {
+				t.Errorf("%s did not pass", MutualExclusion)
+			}
 			if got := slices.ContainsFunc(r.Limits, func(l Limit) bool { return l.ID == "repeated-tick" }); got != tt.repeatsTick {
 				t.Errorf("repeated-tick is listed: %v, want %v", got, tt.repeatsTick)
 			}
