@@ -14,6 +14,7 @@ check.skip.sweeper: "{command} deletes the lock’s key without checking its tok
 check.skip.dies: "During long work, an uncaught error on line {line} ended the process: {error}"
 check.skip.runs: "The check reached its limit of {max} runs."
 check.skip.unreached: "The call on line {line} never ran, so Lockstep could not check whether it meets this requirement."
+check.skip.idle-watchdog: "{function}() seems to have a watchdog on line {line}, but it never renewed the lock in any probe."
 check.skip.bypass: "The branch on line {line} seems to go on without the lock when Redis is unavailable, and no probe reached it."
 check.skip.other-lock: "It holds for what was checked, but another lock in this file was not checked. {reason}"
 check.skip.path: "For {path}: {reason}"

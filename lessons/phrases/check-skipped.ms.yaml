@@ -13,6 +13,7 @@ check.skip.sweeper: "{command} memadam key kunci tanpa menyemak tokennya. Jika i
 check.skip.dies: "Semasa kerja yang lama, ralat yang tidak ditangkap pada baris {line} menamatkan proses: {error}"
 check.skip.runs: "Semakan mencapai had {max} larian."
 check.skip.unreached: "Panggilan pada baris {line} tidak pernah dijalankan, dan ia mungkin berkaitan dengan keperluan ini."
+check.skip.idle-watchdog: "{function}() nampaknya mempunyai pengawas (watchdog) pada baris {line}, tetapi ia tidak memperbaharui kunci dalam mana-mana ujian."
 check.skip.bypass: "Cabang pada baris {line} nampaknya meneruskan kerja tanpa kunci apabila Redis tidak tersedia, dan tiada ujian yang sampai ke situ."
 check.skip.other-lock: "Ia dipenuhi oleh bahagian yang disemak, tetapi satu lagi kunci dalam fail ini tidak disemak. {reason}"
 check.skip.path: "Bagi {path}: {reason}"

@@ -13,6 +13,7 @@ check.skip.sweeper: "{command} 不校验令牌就删除锁的键。如果执行�
 check.skip.dies: "业务耗时较长时，第 {line} 行未捕获的异常导致进程退出：{error}"
 check.skip.runs: "检查已达到 {max} 次运行的上限。"
 check.skip.unreached: "第 {line} 行的调用从未执行，而它可能与这项要求有关。"
+check.skip.idle-watchdog: "{function}() 在第 {line} 行似乎有看门狗，但它在所有探测中都没有续期。"
 check.skip.bypass: "第 {line} 行的分支似乎会在 Redis 不可用时不加锁继续执行，但没有任何探测执行到它。"
 check.skip.other-lock: "已检查的部分满足这项要求，但文件中还有一把锁没有检查。{reason}"
 check.skip.path: "对于 {path}：{reason}"

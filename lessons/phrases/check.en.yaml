@@ -272,6 +272,8 @@ check.ttl-bounded.documented-unit.headline: "{name} is documented in another uni
 check.ttl-bounded.documented-unit.story: "A caller that follows the type or @param tag of {name} gets a TTL that is 1,000 times longer than intended."
 check.unreached.script: "The lock may choose this script, but no probe ran it. Call that mode from a driver with --driver."
 check.unreached.forced: "This forced release seems to be meant for an operator. It is checked only where code that holds the lock calls it."
+check.unreached.entry: "{function}() seems to acquire the lock too, but Lockstep could not check it. To do so, call it from your own driver."
+check.unreached.renewal: "{function}() does not renew the lock when Lockstep calls it, so its work must end within the TTL."
 check.fail-closed.unconfigured.headline: "A works without a lock if Redis is not configured"
 check.fail-closed.unconfigured.story: "The environment had no address for Redis. A skipped the lock and entered the critical section, and so would every other client."
 check.fail-closed.unconfigured.fix: "In production, refuse to start without the address of Redis."

@@ -272,6 +272,8 @@ check.ttl-bounded.documented-unit.headline: "{name} 标注的单位与代码不�
 check.ttl-bounded.documented-unit.story: "调用方如果按 {name} 的类型或 @param 传值，得到的过期时间是预期的 1,000 倍。"
 check.unreached.script: "这把锁可能会选用这个脚本，但没有任何探测执行到它。请用 --driver 提供调用该模式的驱动代码。"
 check.unreached.forced: "这个强制解锁操作看起来是给运维人员用的。只有持锁的代码调用它时才会检查。"
+check.unreached.entry: "{function}() 似乎也会获取这把锁，但 Lockstep 未能检查它。如需检查，请在自己的驱动代码中调用它。"
+check.unreached.renewal: "Lockstep 调用 {function}() 时，它不会自动续期，因此业务逻辑必须在 TTL 内完成。"
 check.fail-closed.unconfigured.headline: "未配置 Redis 时，A 不加锁就执行业务逻辑"
 check.fail-closed.unconfigured.story: "环境变量里没有 Redis 的地址。A 跳过加锁，直接进入临界区，其他客户端也都会如此。"
 check.fail-closed.unconfigured.fix: "生产环境缺少 Redis 地址时，应拒绝启动。"

@@ -17,7 +17,7 @@ import (
 func (c *checker) checkCalls(files *bundle.Bundle, outcome *Outcome, failure error) error {
 	paths, err := c.futilePaths()
 	if err == nil && paths == nil {
-		paths, err = c.callPaths(files, len(outcome.Paths))
+		paths, err = c.callPaths(files, c.planned)
 	}
 	if err != nil {
 		return err

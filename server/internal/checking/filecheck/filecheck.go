@@ -143,28 +143,26 @@ func (c *checker) checkLocks(files *bundle.Bundle) (*Outcome, error) {
 	if err != nil {
 		return outcome, err
 	}
-	outcome.Refused, c.futile = plan.Refused, plan.Futile
+	outcome.Refused, c.futile, c.planned = plan.Refused, plan.Futile, len(plan.Paths)
 	for _, result := range plan.Paths {
 		outcome.Paths = append(outcome.Paths, &Path{Result: result})
 	}
-	report, err := c.checkPaths(outcome.Paths)
-	if err != nil {
+	if outcome.Report, err = c.checkPaths(outcome.Paths); err != nil {
 		return outcome, err
 	}
-	if !report.Stopped { // otherwise the finding explains why calls did not run
-		if outcome.Unreached, err = c.findUnreached(outcome.Paths, report); err != nil {
+	if !outcome.Report.Stopped { // otherwise the finding explains why calls did not run
+		if err := c.checkCoverage(plan, outcome); err != nil {
 			return outcome, err
 		}
 	}
 	for _, p := range outcome.Paths {
 		if p.Err != nil {
-			withdrawPasses(report, lockcheck.NewText("skip.path", "path", p.Name, "reason", c.reasonOf(p.Err)))
+			withdrawPasses(outcome.Report, lockcheck.NewText("skip.path", "path", p.Name, "reason", c.reasonOf(p.Err)))
 		}
 	}
 	for _, refusal := range plan.Refused {
-		withdrawPasses(report, lockcheck.NewText("skip.other-lock", "reason", refusal.Reason))
+		withdrawPasses(outcome.Report, lockcheck.NewText("skip.other-lock", "reason", refusal.Reason))
 	}
-	outcome.Report = report
 	return outcome, nil
 }
 
@@ -183,6 +181,7 @@ type checker struct {
 	files        *bundle.Bundle
 	player       Player
 	runs, budget int
+	planned      int // the number of paths in the plan
 	futile       []*driver.FutileCall
 	asked        []*driver.Text // the guesses about markers that have had their warning
 }

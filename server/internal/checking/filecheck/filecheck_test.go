@@ -73,6 +73,9 @@ func check(t *testing.T, job Job) (*Outcome, error) {
 	for _, s := range r.NotChecked {
 		ids, texts = append(ids, s.ID), append(texts, s.Reason)
 	}
+	for _, n := range r.Notes {
+		texts = append(texts, n.Text)
+	}
 	for _, u := range outcome.Unreached {
 		texts = append(texts, u.Text)
 	}

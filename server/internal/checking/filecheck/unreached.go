@@ -7,18 +7,34 @@ import (
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/coverage"
+	"lockstep/server/internal/program/driver"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
 
+// checkCoverage accounts for the functions and calls that the paths of a plan did not run.
+func (c *checker) checkCoverage(plan *driver.Plan, o *Outcome) error {
+	checked := o.Paths[slices.IndexFunc(o.Paths, func(p *Path) bool { return p.Report != nil })]
+	marks, err := c.unreachedMarks(checked.Program, o)
+	if err != nil {
+		return err
+	}
+	if err := c.checkOtherEntries(plan, marks, o); err != nil {
+		return err
+	}
+	if len(o.Paths) > len(plan.Paths) {
+		if marks, err = c.unreachedMarks(checked.Program, o); err != nil {
+			return err
+		}
+	}
+	checkWatchdogs(marks, o)
+	o.Unreached, err = c.findUnreached(checked, marks, o.Report)
+	return err
+}
+
 // findUnreached lists the calls on a lock's key that no path ran, and withdraws what the report
 // says about the requirements that those calls may affect.
-func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreached []Unreached, err error) {
-	checked := paths[slices.IndexFunc(paths, func(p *Path) bool { return p.Report != nil })]
-	marks, err := c.unreachedMarks(checked.Program, report.Evidence)
-	if err != nil {
-		return nil, err
-	}
+func (c *checker) findUnreached(checked *Path, marks []coverage.Mark, report *lockcheck.Report) (unreached []Unreached, err error) {
 	if !slices.ContainsFunc(report.Findings, lockcheck.Finding.SaysNeverReleased) { // otherwise an unreached release matters
 		marks = slices.DeleteFunc(marks, c.job.Known.covers)
 	}
@@ -62,9 +78,16 @@ func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreac
 	return unreached, err
 }
 
-// unreachedMarks asks a program for the places that the evidence lacks.
-func (c *checker) unreachedMarks(program string, evidence coverage.Evidence) (marks []coverage.Mark, err error) {
-	program, err = coverage.Request{Mode: coverage.Unreached, Evidence: evidence}.Program(program)
+// unreachedMarks asks a program for the places that an outcome's evidence lacks.
+func (c *checker) unreachedMarks(program string, o *Outcome) (marks []coverage.Mark, err error) {
+	request := coverage.Request{Mode: coverage.Unreached, Evidence: o.Report.Evidence}
+	for _, p := range o.Paths {
+		if p.Report != nil {
+			request.Grants = append(request.Grants, coverage.Place{File: p.Report.Acquires.File, Line: p.Report.Acquires.Line})
+			request.Renewers = append(request.Renewers, p.Renewer)
+		}
+	}
+	program, err = request.Program(program)
 	if err != nil {
 		return nil, err
 	}

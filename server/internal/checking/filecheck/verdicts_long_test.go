@@ -11,3 +11,5 @@ import (
 func TestVerdictsOthers(t *testing.T) { testVerdicts(t, testenv.Others) }
 
 func TestProjectsOthers(t *testing.T) { testProjects(t, testenv.Others) }
+
+func TestEntriesOthers(t *testing.T) { testEntries(t, testenv.Others) }

@@ -55,7 +55,7 @@ func Read(request []byte, statements []ast.Statement, locate syntax.Locator) *An
 	case Branches:
 		code.markBranches(answer)
 	case Unreached:
-		for _, mark := range code.unreached(r.Evidence) {
+		for _, mark := range code.unreached(r) {
 			answer.AtStart = append(answer.AtStart, encode(mark))
 		}
 	}

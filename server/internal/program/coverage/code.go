@@ -16,6 +16,8 @@ type code struct {
 	locate     syntax.Locator
 	calls      []*call // in the user's files
 	sites      []*call // the calls that may write to Redis
+	repeaters  []any   // the timers and the while loops
+	callAt     map[*ast.CallExpression]*call
 	bypasses   []*bypass
 	scripts    []script
 	functions  map[string][]*function
@@ -68,7 +70,7 @@ type call struct {
 func readCode(statements []ast.Statement, locate syntax.Locator) *code {
 	c := &code{
 		locate: locate, functions: make(map[string][]*function), functionAt: make(map[any]*function),
-		members: make(map[string][]value), counts: make(map[Place]int),
+		members: make(map[string][]value), counts: make(map[Place]int), callAt: make(map[*ast.CallExpression]*call),
 	}
 	r := &reader{code: c, names: make(map[any]string), chainEnds: make(map[any]int)}
 	r.walk(statements, &function{body: statements}, &scope{variables: make(map[string]value)}, nil)
@@ -96,6 +98,8 @@ func (r *reader) walk(root any, in *function, s *scope, class *ast.ClassLiteral)
 			r.noteScript(value{n.(ast.Expression), s})
 		case *ast.IfStatement:
 			r.noteBypass(n, in, s)
+		case *ast.WhileStatement, *ast.DoWhileStatement:
+			r.repeaters = append(r.repeaters, n)
 		case *ast.ReturnStatement:
 			in.result = append(in.result, value{n.Argument, s})
 		case *ast.CallExpression:
@@ -161,7 +165,10 @@ func (r *reader) call(n *ast.CallExpression, in *function, s *scope) {
 	}
 	r.counts[c.Place]++
 	c.Nth = r.counts[c.Place] - 1
-	r.calls = append(r.calls, c)
+	r.calls, r.callAt[n] = append(r.calls, c), c
+	if c.isTimer() {
+		r.repeaters = append(r.repeaters, n)
+	}
 }
 
 func (s *scope) lookup(name string) (value, bool) {

@@ -34,6 +34,9 @@ const (
 type Request struct {
 	Mode Mode
 	Evidence
+
+	Grants   []Place  `json:",omitempty"` // the lines that acquired a lock
+	Renewers []string `json:",omitempty"` // the functions with which drivers renewed one
 }
 
 // Evidence holds the observations from a check's runs.
@@ -91,6 +94,8 @@ const (
 	ForcedRelease             // an operator's way to delete the key, which the lock's own code does not use
 	Bypass                    // a branch that goes on when Redis is unavailable
 	Cleanup                   // a call whose failure would skip the release
+	Entry                     // a function that may acquire the lock, whether or not it ran; it has no place
+	Watchdog                  // a call with which such a function renews repeatedly, whether or not it ran
 )
 
 // A Mark reports a place.
@@ -101,9 +106,10 @@ type Mark struct {
 	Returned bool `json:",omitempty"`
 
 	// These are set only for [Unreached].
-	Effects Effects `json:",omitempty"`
-	Direct  bool    `json:",omitempty"` // it is on a lock's key, in the entry file or in a function that used the lock
-	Kind    Kind    `json:",omitempty"`
+	Effects  Effects `json:",omitempty"`
+	Direct   bool    `json:",omitempty"` // it is on a lock's key, in the entry file or in a function that used the lock
+	Kind     Kind    `json:",omitempty"`
+	Function string  `json:",omitempty"` // of an [Entry] or a [Watchdog]
 
 	Who    string `json:"-"` // the client
 	Before int    `json:"-"` // the index of the next event that is not a mark

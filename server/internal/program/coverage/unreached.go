@@ -35,12 +35,12 @@ type lockUse struct {
 }
 
 // unreached returns the sites on a lock's key that did not run, with the entry file's first.
-func (c *code) unreached(e Evidence) (marks []Mark) {
+func (c *code) unreached(r Request) (marks []Mark) {
 	ran := make(map[Place]bool)
-	for _, place := range e.Ran {
+	for _, place := range r.Ran {
 		ran[place] = true
 	}
-	use := c.lockUse(e, ran)
+	use := c.lockUse(r.Evidence, ran)
 	candidates := slices.DeleteFunc(slices.Clone(c.sites), func(s *call) bool { return ran[s.Place] })
 	checked := maps.Clone(use.shapes)
 	for _, s := range c.sites { // the calls of a lock that never ran are recognized by its key
@@ -74,7 +74,7 @@ func (c *code) unreached(e Evidence) (marks []Mark) {
 		}
 		marks = append(marks, mark)
 	}
-	marks = slices.Concat(marks, use.unsentScripts(e.Scripts, ran), use.unreachedBypasses(ran), use.riskyCleanups(ran))
+	marks = slices.Concat(marks, use.unsentScripts(r.Scripts, ran), use.unreachedBypasses(ran), use.riskyCleanups(ran), use.entries(r))
 	return marks[:min(len(marks), MaxMarks)]
 }
 
@@ -93,19 +93,9 @@ func (s *call) overwrites(ran map[Place]bool) bool {
 // runsOnTimer reports whether the callback of a timer makes a call, directly or not. It may then run
 // at any moment, such as during the work of a holder.
 func (c *code) runsOnTimer(s *call) bool {
-	callers := c.withCallers([]*call{s})
-	leadsToSite := func(name string) bool {
-		return name != "" && slices.ContainsFunc(callers, func(f *function) bool { return syntax.WrittenName(f.name) == syntax.WrittenName(name) })
-	}
+	leadsToSite := c.leadingTo(func(other *call) bool { return other == s })
 	return slices.ContainsFunc(c.calls, func(timer *call) bool {
-		if timer.Name != "setInterval" && timer.Name != "setTimeout" || len(timer.node.ArgumentList) == 0 {
-			return false
-		}
-		_, callback := callee(timer.node.ArgumentList[0])
-		return leadsToSite(callback) || slices.ContainsFunc(c.calls, func(inner *call) bool {
-			at := inner.node.LeftParenthesis
-			return timer.node.LeftParenthesis < at && at < timer.node.RightParenthesis && (inner == s || leadsToSite(inner.Name))
-		})
+		return timer.isTimer() && slices.ContainsFunc(c.callsIn(timer.node), leadsToSite)
 	})
 }
 

@@ -38,6 +38,10 @@ func (g *generator) describe(c *candidate) (*Result, error) {
 		list = append(list, caveat("assume.missing", "names", strings.Join(skipped, ", ")))
 	}
 	path := g.result(c.label()+"()"+c.name, w.source, list)
+	path.Function, path.Wrapper = c.acquire, c.style == wrapperStyle
+	if c.renewal.function != nil {
+		path.Renewer = c.renewal.function.Name
+	}
 	path.NoRelease, path.KeepsKey = !c.releases(), !c.releases()
 	path.ReadSide, path.Gaps, path.Guesses = c.readSide, c.gaps(), c.guesses()
 	program := g.programsOf(c.target)

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/outline"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
@@ -64,6 +65,8 @@ type Plan struct {
 	Refused []*Refusal
 	// Futile lists the functions that cannot acquire a free lock.
 	Futile []*FutileCall
+
+	generator *generator // nil if the driver was not generated
 }
 
 // Reading is another plausible answer to a question that the code leaves open. An error that
@@ -85,6 +88,11 @@ type Result struct {
 	// Name tells the paths of a file apart, in code: "withLock()" or "acquire() + extend()". It
 	// is "" if the driver was not generated.
 	Name string
+	// Function is what a generated driver calls to acquire the lock, or nil. Wrapper is set if its callback
+	// is the work. Renewer names the function with which the driver itself renews the lock, or is "".
+	Function *outline.Function
+	Wrapper  bool
+	Renewer  string
 	// Program is a value for [run.ProgramParam]. It includes the driver, so links replay it.
 	Program string
 	// Source is the driver, or "" if the program calls work() itself and is unchanged.
@@ -130,6 +138,11 @@ type Result struct {
 	ReadSide string
 	// Runs is the number of runs played.
 	Runs int
+}
+
+// Reaches reports whether [Result.Function] has a name, or may call a function that does.
+func (r *Result) Reaches(name string) bool {
+	return r.Function != nil && (r.Function.Name == name || reaches(r.Function, name))
 }
 
 // Kind classifies a [Refusal].

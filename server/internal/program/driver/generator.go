@@ -52,6 +52,8 @@ type generator struct {
 	paths []*candidate
 	stuck []*candidate // the pairs that lacked some data or service to hold a key of their own
 
+	inlined []int // the IDs of the functions that an inline path stands for
+
 	doubtful []*Refusal // about functions that may be locks, which matter only beside a real one
 	hindered *Refusal   // about a function that failed too early to show whether it is a lock
 }
@@ -118,7 +120,7 @@ func (g *generator) generate() (*Plan, error) {
 		return nil, err
 	}
 	g.tried = slices.DeleteFunc(g.tried, func(c *candidate) bool { return !c.paired && c.readSide == "" && !c.isLock() })
-	plan := &Plan{}
+	plan := &Plan{generator: g}
 	if err := g.addPaths(plan); err != nil {
 		return nil, err
 	}

@@ -171,7 +171,8 @@ type inlineSearch struct {
 
 func (g *generator) addInlinePaths(plan *Plan) error {
 	s := &inlineSearch{generator: g, plan: plan}
-	for _, t := range g.inlineTargets() {
+	targets := g.inlineTargets()
+	for _, t := range targets {
 		covered := t.root != nil && g.covers(t.root) || slices.ContainsFunc(t.chain, func(f *sites.Function) bool { return slices.Contains(s.settled, f) })
 		neverCreated := slices.ContainsFunc(t.chain[:len(t.chain)-1], func(f *sites.Function) bool { return slices.Contains(s.blocked, f.Label) })
 		if t.onlyCalls(s.whole) {
@@ -210,6 +211,11 @@ func (g *generator) addInlinePaths(plan *Plan) error {
 	}
 	if len(plan.Paths) == 0 {
 		plan.Paths = s.lesser[:min(len(s.lesser), MaxPaths)]
+	}
+	for _, t := range targets {
+		if t.root != nil && slices.Contains(s.whole, t.function().Label) {
+			g.inlined = append(g.inlined, t.root.ID)
+		}
 	}
 	if len(plan.Paths)+len(plan.Refused) == 0 && len(s.remarks) > 0 {
 		plan.Refused = s.remarks[:1]
@@ -436,7 +442,7 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 		assume(true, "ttl", "name", name, "value", strconv.Itoa(c.TTLs[name]))
 	}
 	path := s.result(t.title(), w.driver(c), append(list, w.argumentAssumptions()...))
-	path.NoRelease, path.KeepsKey = r.NoRelease, !r.Released
+	path.Function, path.NoRelease, path.KeepsKey = t.root, r.NoRelease, !r.Released
 	if (r.Separate || r.Abandoned) && r.Work.File == trace.ProgramFile {
 		path.WorkLine, path.FailureLine = r.Work.Line, cmp.Or(sites.PlaceOf(c.FailsAt).Line, r.Work.Line)
 	}

@@ -149,7 +149,15 @@ func (t target) mayAcquire() bool {
 
 // findTargets lists the functions that may acquire a lock, the most likely first.
 func findTargets(o *outline.Outline) []target {
-	found := slices.DeleteFunc(everyFunction(o), func(t target) bool { return !t.mayAcquire() })
+	var found []target
+	for _, t := range everyFunction(o) {
+		if t.mayAcquire() {
+			found = append(found, t)
+		} else if t.style == wrapperStyle && t.acquire.Locks && workSlots(t.acquire)[0].Awaited {
+			t.named = false // whatever it is called, its trial shows whether it holds a key during the callback
+			found = append(found, t)
+		}
+	}
 	helpers := make(map[*outline.Function]bool)
 	for _, t := range found {
 		helpers[t.acquire] = slices.ContainsFunc(found, func(other target) bool {
