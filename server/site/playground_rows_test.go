@@ -99,7 +99,7 @@ func TestRowsRefuseBadInputWithoutSimulating(t *testing.T) {
 	s := newRowsServer(t)
 	for path, want := range map[string]string{
 		"/zh/rows?ttl=soon":       `1.5 分钟。","field":"ttl"`,
-		"/ms/rows?work=2h":        `hingga 60 min`,
+		"/ms/rows?work=2h":        `melebihi 60 min`,
 		"/en/rows?setup=etcd":     `single, sentinel, redlock`,
 		"/en/rows?run=%21":        `link is damaged`,
 		"/en/rows?scenario=shopp": `shopp`,
