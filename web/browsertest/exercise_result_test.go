@@ -26,7 +26,7 @@ func TestExerciseLeadsFromASlipToTheLesson(t *testing.T) {
 		p.waitText("#exercise-card", headline)
 		p.waitText("#exercise-status", headline)
 		p.waitInViewport("#program-run")
-		if p.visible("#exercise-continue") || eval[bool](p.tab, `document.getElementById("program").dataset.progress in localStorage`) {
+		if p.visible("#exercise-continue") || p.visible("#exercise-earlier") || eval[bool](p.tab, `document.getElementById("program").dataset.progress in localStorage`) {
 			t.Errorf("%q counts as a pass", headline)
 		}
 		if p.visible(".verdict") || eval[float64](p.tab, codeTop) != top {
@@ -67,6 +67,8 @@ func TestExerciseLeadsFromASlipToTheLesson(t *testing.T) {
 	p.waitText("#exercise-continue", "Continue the lesson")
 	p.write("// edited")
 	p.waitText("#program-run", "Run checks")
+	p.pressRun()
+	p.waitText("#exercise-earlier", "Your earlier pass still counts.")
 }
 
 func TestTheLargestExerciseFitsInMalay(t *testing.T) {

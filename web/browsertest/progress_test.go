@@ -165,7 +165,10 @@ func TestProgressFilesAndCompletion(t *testing.T) {
 	l.waitText("[data-total=lessons]", "1 /")
 	l.exec(`for (const { dataset } of document.querySelectorAll("td[data-kind=lessons]")) localStorage[dataset.keys] = "yes"`)
 	l.visit("progress/completion")
-	l.waitText("[data-completion=complete]", "Course completed")
+	l.waitText("[data-completion=complete]", "This part is completed")
+	l.resize(smallPhone)
+	l.wait(`[...document.querySelectorAll(".progress-totals dd")].every(total => total.offsetHeight < 2 * parseFloat(getComputedStyle(total).fontSize))`)
+	l.resize(desktop)
 	l.exec(`Object.assign(document.getElementById("completion-name"), { value: "<b>李</b>" }).dispatchEvent(new Event("input"))`)
 	l.waitText(".completion-name", "<b>李</b>")
 	for _, page := range []string{"progress", "progress/completion"} {

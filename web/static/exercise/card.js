@@ -1,5 +1,6 @@
 // The one card in which an exercise states its result: a failure of any kind, or the pass.
 import { byId, setText } from "../../lib/dom.js";
+import { readLocal } from "../../lib/saved.js";
 
 /**
  * What went wrong. The note is the short form that the editor shows at the line.
@@ -48,6 +49,7 @@ export function showCard({ failure, pass, stale }) {
   card.toggleAttribute("hidden", !kind);
   card.classList.toggle("stale", stale);
   byId("exercise-failure").toggleAttribute("hidden", !failure);
+  byId("exercise-earlier").toggleAttribute("hidden", !failure || !readLocal(byId("program").dataset.progress ?? ""));
   byId("program-solved").toggleAttribute("hidden", !pass);
   byId("exercise-sample").toggleAttribute("hidden", pass !== "sample");
   if (pass) fill("exercise-passed", words[pass]);
