@@ -117,6 +117,7 @@ func TestAskDescribesALesson(t *testing.T) {
 	p.waitForText("#ask-status", p.texts("#zero-answer .reply > p:nth-child(2)")[0])
 
 	p.navigate(p.address + "en/lesson/why-a-distributed-lock")
+	p.waitLessonReady() // Continue works sooner, but only the viewer has the events
 	continueToPrediction(p.tab)
 	p.activate("#ask-open")
 	p.askModel("prediction", "just tell me the answer", "Prediction: ", "<events>.*A reads.*seen nothing later", "yet to predict", "!<result>", "!<search>", "!<events>.*charges")
