@@ -10,9 +10,9 @@ import (
 
 type point struct{ X, Y float64 }
 
-// aimJS is a function that stores in window.testAim a point at which a pointer hits the first match of
+// aimJS is an async function that stores in window.testAim a point at which a pointer hits the first match of
 // a selector, scrolling it into view if necessary. It returns false while there is no such point.
-const aimJS = `(selector => {
+const aimJS = `(async selector => {
 	const el = document.querySelector(selector);
 	if (!el?.checkVisibility() || el.matches("[data-settling] .moves *")) return false;
 	const hittable = () => {
@@ -27,6 +27,12 @@ const aimJS = `(selector => {
 	window.testAim = seen(el.getBoundingClientRect()) ? hittable() : null;
 	if (!testAim) {
 		el.scrollIntoView({block: "center", inline: "center", behavior: "instant"}); // within its panel, too
+		// A click is lost if the page's observers move the element between press and release.
+		// They run in the same task as this one, in any order.
+		await new Promise(done => new IntersectionObserver((_, observer) => {
+			observer.disconnect();
+			requestAnimationFrame(done);
+		}).observe(document.documentElement));
 		testAim = hittable();
 	}
 	return testAim !== null;
@@ -35,7 +41,7 @@ const aimJS = `(selector => {
 // hitPoint waits until a pointer can hit the first matching element, and returns where.
 func (b *tab) hitPoint(selector string) point {
 	b.t.Helper()
-	b.wait(fmt.Sprintf("%s(%q)", aimJS, selector))
+	b.wait(fmt.Sprintf("await %s(%q)", aimJS, selector))
 	return eval[point](b, "testAim")
 }
 
@@ -64,7 +70,7 @@ func (b *tab) pointAt(selector string, interval time.Duration, send func(point))
 	defer cancel()
 	for ctx.Err() == nil {
 		time.Sleep(time.Until(b.lastTap.Add(interval)))
-		b.wait(fmt.Sprintf("%s(%q)", aimJS, selector))
+		b.wait(fmt.Sprintf("await %s(%q)", aimJS, selector))
 		send(eval[point](b, fmt.Sprintf("%s(%q)", guardJS, selector)))
 		// An error means that the gesture has made the page navigate.
 		missed, _ := chromedp.Run(ctx, chromedp.Evaluate[bool](`window.testGuard?.missed || (window.testGuard?.abort(), false)`, b.inContext))
