@@ -88,8 +88,8 @@ type Result struct {
 	// Name tells the paths of a file apart, in code: "withLock()" or "acquire() + extend()". It
 	// is "" if the driver was not generated.
 	Name string
-	// Function is what a generated driver calls to acquire the lock, or nil. Wrapper is set if its callback
-	// is the work. Renewer names the function with which the driver itself renews the lock, or is "".
+	// Function is a generated driver's acquire function, or nil. Wrapper is set if its callback is the
+	// work. Renewer names the function with which the driver itself renews the lock, or is "".
 	Function *outline.Function
 	Wrapper  bool
 	Renewer  string

@@ -32,8 +32,10 @@ func (p *Plan) OtherEntries(acquiring []string) (entries []Entry, err error) {
 			return reaches(f, c.acquire.Name) && vocabulary.Acquire.Matches(c.acquire.Name) // keys.map(acquire) has no call of it
 		})
 		acquires := slices.Contains(acquiring, f.Name) || mapsKeys
-		promisesTo := t.style == wrapperStyle && t.named && !isAnonymous(f.Name) && f.Locks && t.mayAcquire()
-		if !(acquires || promisesTo) || f.Private || seen[f.ID] || p.accountsFor(t) {
+		isNamedWrapper := t.style == wrapperStyle && t.named && !isAnonymous(f.Name)
+		promisesTo := isNamedWrapper && f.Locks && t.mayAcquire()
+		isEntry := (acquires || promisesTo) && !f.Private
+		if !isEntry || seen[f.ID] || p.accountsFor(t) {
 			continue
 		}
 		entry := Entry{Name: t.label(), Line: f.Line}
@@ -52,10 +54,12 @@ func (p *Plan) accountsFor(t target) bool {
 	g, f := p.generator, t.acquire
 	takesWork := t.style == wrapperStyle && t.named && !t.isMiddleware() && len(g.paths) > 0 // a stand-in is no work
 	inlined := slices.Contains(g.inlined, f.ID) || slices.ContainsFunc(p.Paths, func(r *Result) bool { return r.Function != nil && r.Function.ID == f.ID })
-	return g.covers(f) || (inlined && !takesWork) || slices.Contains(g.options.Unrelated, f.Name) ||
-		slices.ContainsFunc(g.paths, func(c *candidate) bool { return c.group.Path == f.Name }) ||
+	isFactory := slices.ContainsFunc(g.paths, func(c *candidate) bool { return c.group.Path == f.Name })
+	called := g.covers(f) || (inlined && !takesWork) || isFactory
+	explained := slices.Contains(g.options.Unrelated, f.Name) ||
 		slices.ContainsFunc(p.Refused, func(r *Refusal) bool { return r.function == f.Name }) ||
 		slices.ContainsFunc(p.Futile, func(c *FutileCall) bool { return c.Line == f.Line })
+	return called || explained
 }
 
 // driveEntry returns [Entry.Paths] and [Entry.Flaw].
@@ -67,7 +71,8 @@ func (g *generator) driveEntry(t target) (paths []*Result, flaw *Refusal, err er
 	expiredFirst := c.presented && !c.released && !c.plausibleTTL()
 	// Anything else may be a business function or a reader, or have another release function.
 	cycles := c.workedUnderLock() && (c.releasedAfterWork() || expiredFirst || c.runsWork())
-	excludes := !c.overlapped || expiredFirst || (c.runsWork() && !c.shared && !c.keysDiffer)
+	isExclusiveWrapper := c.runsWork() && !c.shared && !c.keysDiffer
+	excludes := !c.overlapped || expiredFirst || isExclusiveWrapper
 	if c.refusal != nil || !cycles || !excludes {
 		return nil, c.flaw(), nil
 	}
