@@ -80,6 +80,7 @@ driver.question.election: "This is an error only if the leader goes on working a
 driver.question.leader-flag: "This is an error only if the leader goes on working after {flag} becomes false. Write a driver that reacts to it as your callers do, and use --driver FILE."
 driver.question.instance: "This is an error only if calls in one process share a {name} object. Write a driver that creates it as your callers do, and use --driver FILE."
 driver.question.marker: "{function}() may set a marker that stays after the work, such as a one-time code. If it is a lock, check this file with --acquire {function}."
+driver.question.result: "This does not happen if callers of {name}() test {test}. Put their real test in a driver, and use --driver FILE."
 driver.question.ttl: "Lockstep made up the value of {name}, and the check passes with a longer TTL. Check a file that calls this lock, or pass the real TTL in a driver with --driver FILE."
 driver.question.undeclared: "Declare or import {names}, or Node.js throws a ReferenceError. Lockstep supplied a value for the rest of the check."
 driver.question.renewal: "Lockstep guessed the call {call}. Write a driver that renews the lock as your callers do, and use --driver FILE."

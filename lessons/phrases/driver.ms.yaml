@@ -80,6 +80,7 @@ driver.question.election: "Ini hanya ralat jika ketua terus bekerja selepas peri
 driver.question.leader-flag: "Ini hanya ralat jika ketua terus bekerja selepas {flag} menjadi false. Tulis pemacu yang bertindak balas seperti pemanggil anda, dan gunakan --driver FILE."
 driver.question.instance: "Ini hanya ralat jika panggilan dalam satu proses berkongsi objek {name}. Tulis pemacu yang menciptanya seperti pemanggil anda, dan gunakan --driver FILE."
 driver.question.marker: "{function}() mungkin menetapkan penanda yang kekal selepas kerja selesai, seperti kod sekali guna. Jika itu kunci, semak fail ini dengan --acquire {function}."
+driver.question.result: "Ini tidak berlaku jika pemanggil {name}() menguji {test}. Letakkan ujian sebenar mereka dalam pemacu, dan gunakan --driver FILE."
 driver.question.ttl: "Lockstep mereka nilai {name}, dan semakan lulus dengan TTL yang lebih panjang. Semak fail yang memanggil kunci ini, atau berikan TTL sebenar dalam pemacu dengan --driver FILE."
 driver.question.undeclared: "Isytiharkan atau import {names}; jika tidak, Node.js melontarkan ReferenceError. Lockstep membekalkan nilai untuk semakan selebihnya."
 driver.question.renewal: "Lockstep meneka panggilan {call}. Tulis pemacu yang memperbaharui kunci seperti pemanggil anda, dan gunakan --driver FILE."

@@ -80,6 +80,7 @@ driver.question.election: "只有当 leader 在“{event}”事件之后仍继�
 driver.question.leader-flag: "只有当 leader 在 {flag} 变为 false 之后仍继续执行业务逻辑时，这才算错误。请编写驱动代码，按调用方的实际方式处理这一变化，并使用 --driver FILE。"
 driver.question.instance: "只有当同一进程内的多次调用共用一个 {name} 对象时，这才算错误。请编写驱动代码，按调用方的实际方式创建它，并使用 --driver FILE。"
 driver.question.marker: "{function}() 设置的可能是业务完成后仍然保留的标记，比如一次性验证码。如果它确实是锁，请用 --acquire {function} 检查这个文件。"
+driver.question.result: "如果 {name}() 的调用方先判断 {test}，就不会出现这个问题。请把实际的判断条件写进驱动代码，并使用 --driver FILE。"
 driver.question.ttl: "{name} 的值是 Lockstep 假设的，换成更长的 TTL 就能通过检查。请检查调用这把锁的文件，或者在驱动代码中传入真实的 TTL，并使用 --driver FILE。"
 driver.question.undeclared: "请声明或导入 {names}，否则 Node.js 会抛出 ReferenceError。在其余检查中，Lockstep 补上了它的值。"
 driver.question.renewal: "调用 {call} 是 Lockstep 推测的。请按调用方实际的续期方式编写驱动代码，并使用 --driver FILE。"

@@ -198,7 +198,7 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 			}
 			continue
 		}
-		for _, refine := range []func(*Path) error{c.tryEarlierWork, c.tryLongerTTL, c.closeGaps} {
+		for _, refine := range []func(*Path) error{c.tryStricterTest, c.tryEarlierWork, c.tryLongerTTL, c.closeGaps} {
 			if err := refine(p); err != nil {
 				return nil, err
 			}

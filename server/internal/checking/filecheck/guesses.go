@@ -9,23 +9,33 @@ import (
 	"lockstep/server/internal/program/driver"
 )
 
+// tryStricterTest checks a path again if a client worked after what may have been a refusal.
+func (c *checker) tryStricterTest(p *Path) error {
+	return c.checkAgain(p, lockcheck.MutualExclusion, p.StricterTest)
+}
+
 // tryEarlierWork checks a path again with another call as its work, if the release did not wait for the
-// first choice. If the release waits for this one, the error becomes a warning. That error had ended
-// the check, so the other results come from the second one.
+// first choice.
 func (c *checker) tryEarlierWork(p *Path) error {
-	early := errorAbout(p.Report, lockcheck.HoldUntilDone)
-	if early == nil || p.EarlierWork == nil {
+	return c.checkAgain(p, lockcheck.HoldUntilDone, p.EarlierWork)
+}
+
+// checkAgain turns an error into a warning if it disappears under a reading, which may be nil. That
+// error had ended the check, so the other results come from the reading.
+func (c *checker) checkAgain(p *Path, id lockcheck.ID, reading *driver.Reading) error {
+	finding := errorAbout(p.Report, id)
+	if finding == nil || reading == nil {
 		return nil
 	}
-	other, err := c.judge(p.Result, p.EarlierWork.Program, lockcheck.Options{Permits: c.job.Permits, Coverage: true})
+	other, err := c.judge(p.Result, reading.Program, lockcheck.Options{Permits: c.job.Permits, Coverage: true})
 	if concernsProgram(err) {
 		return nil
 	}
-	if err != nil || hasFinding(other, early.ID) {
+	if err != nil || hasFinding(other, id) {
 		return err
 	}
-	soften(early, p.EarlierWork.Question)
-	addFinding(other, *early)
+	soften(finding, reading.Question)
+	addFinding(other, *finding)
 	p.Report = other
 	return nil
 }

@@ -57,6 +57,11 @@ func (g *generator) describe(c *candidate) (*Result, error) {
 			Program:  program(longer),
 		}
 	}
+	if test := c.stricterTest(); test != c.test {
+		stricter := guess
+		stricter.test = test
+		path.StricterTest = &Reading{Question: text("question.result", "name", c.acquire.Name, "test", test), Program: program(stricter)}
+	}
 	if w.misdocumented != "" {
 		guess.otherUnit = !guess.otherUnit
 		path.Gaps = append(path.Gaps, Gap{

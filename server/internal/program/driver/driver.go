@@ -109,6 +109,8 @@ type Result struct {
 	// on one of these guesses is still worth a warning.
 	EarlierWork, LongerTTL *Reading
 	Marker                 *Text
+	// StricterTest is like EarlierWork, but takes fewer of the acquire function's results for success.
+	StricterTest *Reading
 	// Flag is like Marker, for a key that may not even be meant to keep a second writer out.
 	Flag *Text
 	// Cold leaves out the driver's start-up, and AsWritten its definitions of the names that the file

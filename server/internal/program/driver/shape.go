@@ -130,6 +130,24 @@ func successTest(variable string, holder, rival *shape, c *code) string {
 	return strings.Join(conditions, " && ")
 }
 
+// stricterTest returns a test for success that also requires the members which the release reads.
+// A rival that outwaits the TTL never shows a refusal, and that may be a truthy object without them.
+func (c *candidate) stricterTest() string {
+	if c.style != pairStyle || c.rivalRefused || c.rivalThrew {
+		return c.test
+	}
+	conditions := strings.Split(c.test, " && ")
+	operands := strings.FieldsFunc(c.release.code, func(r rune) bool { return strings.ContainsRune("(), ", r) })
+	for _, m := range c.guess.result.Members {
+		member := c.variable("lock") + m.access()
+		isRead := slices.ContainsFunc(operands, func(operand string) bool { return strings.HasPrefix(operand+".", member+".") })
+		if isRead && m.truthy() && !slices.Contains(conditions, member) {
+			conditions = append(conditions, member)
+		}
+	}
+	return strings.Join(conditions, " && ")
+}
+
 // add applies one line of a report, which describes either the value or one of its members.
 func (s *shape) add(line shape) {
 	switch {
