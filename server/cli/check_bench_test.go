@@ -78,7 +78,7 @@ func BenchmarkCheckProject(b *testing.B) {
 			api.Transform(string(source), api.TransformOptions{Loader: api.LoaderTS})
 		}
 		baseline += time.Since(start)
-		total += timeToResult(b, binary, "check", "--strict", dir)
+		total += timeToResult(b, binary, "", "check", "--strict", dir)
 	}
 	b.ReportMetric(float64(total)/float64(b.N), "ns/op")
 	b.ReportMetric(float64(total)/float64(baseline), "x-esbuild")
