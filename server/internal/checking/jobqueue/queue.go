@@ -66,12 +66,18 @@ func Admitted(ctx context.Context) bool { return ctx.Value(admittedKey{}) != nil
 // Job computes a result, and reports whether the same job would give it again.
 type Job[T any] func(ctx context.Context) (result T, repeatable bool, err error)
 
+// Cached returns the result of a finished job, if the cache has it. It neither waits nor starts a job.
+func Cached[T any](q *Queue, key Key) (result T, ok bool) {
+	result, ok = q.cache.get(key).(T)
+	return result, ok
+}
+
 // Do returns the cached result for key, or waits for the turn of the context's caller and runs
 // job. Results are shared and must not be modified. Besides the errors of job, it returns
 // [ErrFull] and the context's.
 func Do[T any](ctx context.Context, q *Queue, key Key, job Job[T]) (result T, err error) {
 	cached := func() (ok bool) {
-		result, ok = q.cache.get(key).(T)
+		result, ok = Cached[T](q, key)
 		return ok
 	}
 	if cached() {
