@@ -38,8 +38,8 @@ WITH_QUICK_TESTS = $(GO) list -find -f '{{if or .TestGoFiles .XTestGoFiles}}{{.I
 # The build tags of the slow suites. Each has a target, such as test-redis. See .ci/README.md.
 SUITES = long redis samples languages browser
 
-# The latest release is the last one that apidiff compares with.
-BASE ?= $(lastword $(shell sed -n 's/^releases="\(.*\)"/\1/p' .ci/apidiff))
+# The latest release is the one that apidiff compares with.
+BASE ?= $(shell sed -n 's/^release=//p' .ci/apidiff)
 SINCE =
 SUITE = GO='$(GO)' .ci/suite -since '$(SINCE)'
 PLAIN_SUITE = GO='$(GO)' .ci/suite -plain
