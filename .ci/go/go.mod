@@ -3,6 +3,8 @@ module lockstep-checks
 
 go 1.26.0
 
+toolchain go1.26.8
+
 tool (
 	golang.org/x/exp/cmd/apidiff
 	lockstep-checks/crossvet

@@ -6,6 +6,8 @@ require lockstep v0.0.0
 
 go 1.26.0
 
+toolchain go1.26.8
+
 require (
 	github.com/centrifugal/centrifuge v0.40.1
 	github.com/gorilla/websocket v1.5.3
