@@ -27,7 +27,21 @@ var rules = []rule{
 	},
 	{
 		name: "the exercises", tests: "server/internal/course/grading",
-		inputs: checker + analysis + " server/internal/course/grading sim/goal lessons/code lessons/*.md lessons/phrases",
+		inputs: checker + analysis + ` server/internal/course/grading server/internal/course/modulecall server/internal/course/checkopts
+			server/lesson sim/goal lessons/code lessons/*.md lessons/phrases`,
+	},
+	{
+		name: "rooms and storage", tag: "redis", tests: storage,
+		inputs: storage + ` server/room server/store server/socket server/runs server/real server/pace server/remote server/turns
+			server/internal/editions server/internal/progress server/internal/recovery server/internal/wsconn server/internal/errno
+			server/internal/course server/lesson server/cli/serve* server/cli/redis* server/site/room* server/site/class*
+			sim/run sim/trace web/player web/wire lessons/scenarios lessons/*.md`,
+	},
+	{
+		name: "real Redis", tag: "redis", tests: realRedis,
+		inputs: realRedis + ` sim internal/analysis internal/picture/labels web/truth server/respio server/internal/errno
+			server/internal/scratch server/internal/livepage server/internal/course/livedemo
+			lessons/scenarios lessons/matrix lessons/phrases docs/scaling.md`,
 	},
 	{
 		name: "the search for failures", tests: "server/internal/checking/explore server/cli/explore_* server/cli/lockout_*",
@@ -53,6 +67,12 @@ const (
 	sharedBySamples = `internal/samplefile lessons/code/shared lessons/code/internal lessons/code/package*.json
 		lessons/code/fault* lessons/code/files_test.go lessons/code/java_test.go lessons/code/postgres_test.go
 		lessons/code/pod* lessons/code/testdata/callers/*.*`
+
+	// The complete job has its own test, and no other sample uses it.
+	completeJob = "lessons/code/internal/job lessons/code/before-you-ship"
+
+	storage   = "server/rooms server/internal/classroom server/internal/storage server/internal/ratelimit server/internal/redisconn"
+	realRedis = "sim/redis server/live server/real server/demo"
 
 	// These judge a trace, whichever language the lock is written in.
 	analysis = " internal/analysis sim/check sim/because"

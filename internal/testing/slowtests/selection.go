@@ -34,14 +34,15 @@ func selectTests(files []testFile, changed []string) (selected []testFile, leftO
 			affected[r] = true
 		}
 	}
+	sampleEdits := slices.DeleteFunc(slices.Clone(changed), func(file string) bool { return matches(completeJob, file) })
 	skipped := make(map[rule]int)
 	for _, f := range files {
 		if r := ruleOf(f); !affected[r] {
 			skipped[r] += len(f.patterns)
 			continue
 		}
-		if i := slices.Index(f.patterns, faultsTest); i >= 0 && f.tag == "samples" && !anyMatches(sharedBySamples, changed) {
-			f.patterns = slices.Concat(f.patterns[:i], faultPatterns(changed), f.patterns[i+1:])
+		if i := slices.Index(f.patterns, faultsTest); i >= 0 && f.tag == "samples" && !anyMatches(sharedBySamples, sampleEdits) {
+			f.patterns = slices.Concat(f.patterns[:i], faultPatterns(sampleEdits), f.patterns[i+1:])
 			leftOut = append(leftOut, "TestFaults on the samples that were not edited")
 		}
 		selected = append(selected, f)

@@ -24,15 +24,22 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 		samples   = "lessons/code ^TestJavaSamples$"
 		faults    = "lessons/code ^TestFaults$"
 		runOnce   = faults + "//^(run-once|control)$"
+		rooms     = "server/internal/classroom/clustertest ^TestSmallFailover$"
+		demo      = "server/demo ^TestFailover$"
 		java      = faults + "/^java$"
 	)
 	always := []string{
 		"server/internal/releasetest ^TestReleased27c134dData$", "server/internal/releasetest ^TestReleased51bacd7Processes$", "server/cli ^TestServersOnRedis$",
-		"server/demo ^TestFailover$", "web/browsertest ^TestFirefoxSmoke$",
+		"web/browsertest ^TestFirefoxSmoke$",
 	}
 	for changed, want := range map[string][]string{
 		"server/site/rounds.go":                                    nil,
-		"lessons/fencing.en.md":                                    {samples, exercises},
+		"lessons/fencing.en.md":                                    {samples, exercises, rooms},
+		"lessons/code/internal/job/job.go":                         {samples, exercises, checks},
+		"server/lesson/exercise.go":                                {exercises, rooms},
+		"server/internal/course/modulecall/modulecall.go":          {exercises, rooms},
+		"server/store/store.go":                                    {rooms},
+		"sim/lock/redlock.go":                                      {languages, demo},
 		"lessons/code/run-once/once.mjs":                           {samples, runOnce, exercises, checks},
 		"lessons/code/testdata/callers/run-once/once.shutdown.mjs": {samples, runOnce, exercises, checks},
 		"lessons/code/the-first-lock/FirstLock.java":               {samples, java, exercises, checks},
@@ -40,9 +47,9 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 		"server/internal/checking/lockcheck/probe.go":              {checks, languages, exercises},
 		"server/internal/sandbox/server.go":                        {languages},
 		"server/cli/inference_test.go":                             {checks},
-		"internal/analysis/diagnosis/watchdog.go":                  {checks, exercises},
-		"lessons/scenarios/shop.yaml":                              {checks, languages, exercises},
-		"go.sum":                                                   {checks, languages, exercises, samples, faults},
+		"internal/analysis/diagnosis/watchdog.go":                  {checks, exercises, demo},
+		"lessons/scenarios/shop.yaml":                              {checks, languages, exercises, rooms, demo},
+		"go.sum":                                                   {checks, languages, exercises, samples, faults, rooms, demo},
 	} {
 		selected, leftOut := selectTests(files, []string{changed})
 		runs := make(map[string]bool)
@@ -51,7 +58,7 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 				runs[j.folder+" "+pattern] = true
 			}
 		}
-		for _, test := range append([]string{checks, languages, exercises, samples, faults, runOnce, java}, always...) {
+		for _, test := range append([]string{checks, languages, exercises, samples, faults, runOnce, java, rooms, demo}, always...) {
 			if want := slices.Contains(want, test) || slices.Contains(always, test); runs[test] != want {
 				t.Errorf("after a change to %s, %s runs: %v, want %v", changed, test, runs[test], want)
 			}
@@ -97,7 +104,7 @@ func TestReadersOfTheCourseRunWhenItChanges(t *testing.T) {
 func TestEveryGlobMatchesAFile(t *testing.T) {
 	t.Chdir(testenv.ModuleRoot())
 	for _, r := range rules {
-		for glob := range strings.FieldsSeq(r.tests + " " + r.inputs + " " + sharedByAll) {
+		for glob := range strings.FieldsSeq(r.tests + " " + r.inputs + " " + sharedByAll + " " + completeJob) {
 			if found, _ := filepath.Glob(glob); found == nil {
 				t.Errorf("the rule for %s lists %s, which matches no file", r.name, glob)
 			}
