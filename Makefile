@@ -118,7 +118,7 @@ test-short: test
 # Downloads and many slow tests wait, which leaves processor time for the compiler and the analyzers.
 test-all: node-version
 	@MAKE='$(MAKE)' .ci/make-each client tools+build-tests lint-js+lint-java lint-python test \
-		background='build-race lint-go apidiff' test-samples test-combined test-browser test-race
+		background='build-race lint-go apidiff' test-combined test-browser test-race
 
 # The rules are in internal/testing/slowtests/rules.go.
 test-changed:
@@ -128,10 +128,10 @@ $(SUITES:%=test-%): test-%: client
 	@.ci/tools $*
 	$(SUITE) $* $(TESTFLAGS)
 
-# Three suites share each test binary and its fixtures. The slow tests of RACE_PACKAGES are left to test-race.
+# The long tests compute while the other three suites wait. The slow tests of RACE_PACKAGES are left to test-race.
 test-combined: client
-	@.ci/tools long redis languages
-	$(SUITE) -except '$(RACE_TAGS) $(RACE_PACKAGES)' long,redis,languages $(TESTFLAGS)
+	@.ci/tools long samples redis languages
+	$(SUITE) -except '$(RACE_TAGS) $(RACE_PACKAGES)' long,samples,redis,languages $(TESTFLAGS)
 
 build-tests:
 	$(COMPILE_TESTS) -tags '$(SUITES)' ./... >/dev/null
