@@ -1,6 +1,7 @@
 package lessons_test
 
 import (
+	"bytes"
 	"io/fs"
 	"regexp"
 	"testing"
@@ -58,6 +59,9 @@ func TestAdviceIsInEveryLanguage(t *testing.T) {
 		{"redisson", "Sentinel has its own call", `useSentinelServers`},
 		{"redisson", "the database issues the token", `Locks\.run.*fencing#fenced-row.*before-you-ship#job`},
 		{"streams", "the group's position is read before its pending entries", `last-delivered-id.*\n.*XPENDING.*\n.*MINID`},
+		{"pages/before-you-ship", "a payment needs its row instead of the job's key", `#provider.*\n\n.*#payment-row`},
+		{"pages/before-you-ship", "e-mails go to one run's invoices", "`listSteps`.*(only this run|larian ini sahaja|只能列出本批次).*#provider"},
+		{"pages/before-you-ship", "a permanent failure is a result", "(blocks the later|menyekat langkah|挡住后面).*`compute`.*`save`"},
 		{"pages/before-you-ship", "two clients stay on a frozen primary", `\{#primary\}\n\n.*\n\n.*Lettuce.*failoverDetector.*ReadFrom\.UPSTREAM`},
 		{"check-up", "a renewed TTL must outlast a failover", `\{#q-ttl\}\n\n.*(failover|故障转移)`},
 		{"do-you-need-redlock", "a tick's key does not protect a payment", `#keep-the-key.*locks-and-idempotency#provider`},
@@ -101,6 +105,26 @@ func TestNoLessonHasAHarmfulRecipe(t *testing.T) {
 		for _, name := range names {
 			if text, err := lessons.FS.ReadFile(name); err != nil || recipe.Match(text) {
 				t.Errorf("%s has %q (%v)", name, recipe.Find(text), err)
+			}
+		}
+	}
+}
+
+// The key changes with the run, so the next run would repeat a charge whose reply was lost.
+func TestTheJobsKeyIsNotOfferedForPayments(t *testing.T) {
+	email, payment := regexp.MustCompile(`(?i)e-mail|e-mel|邮件`), regexp.MustCompile(`(?i)payment|bayaran|付款|支付`)
+	names := []string{"code/before-you-ship/job.mjs", "code/before-you-ship/Job.java", "code/internal/job/job.go"}
+	for _, lang := range phrase.Languages {
+		names = append(names, "pages/before-you-ship."+lang+".md")
+	}
+	for _, name := range names {
+		text, err := lessons.FS.ReadFile(name)
+		if err != nil || !email.Match(text) {
+			t.Errorf("%s has no advice on e-mails (%v)", name, err)
+		}
+		for paragraph := range bytes.SplitSeq(text, []byte("\n\n")) {
+			if email.Match(paragraph) && payment.Match(paragraph) {
+				t.Errorf("%s treats a payment like an e-mail: %s", name, paragraph)
 			}
 		}
 	}

@@ -14,21 +14,32 @@ import (
 //   - STEPS is the query of listSteps.
 //   - HANG is a step that never ends, and ignores signals.
 //   - CAUGHT is a step whose save catches an SQL error.
+//   - FAILS is a step whose compute fails in its first line.
+//   - REFUSED is a step whose compute returns its failure, as a credit of 0.
 var readerEdits = map[string][]string{
 	jobJS: {
 		`"` + everyAccount + `"`, "process.env.STEPS",
+		"step, signal) {", `step, signal) {
+			if (step === process.env.FAILS) throw new Error("refused");
+			if (step === process.env.REFUSED) return 0;`,
 		"return 100;", "if (step === process.env.HANG) await new Promise(() => {}); return 100;",
 		"[cents, step]);", `[cents, step]); if (step === process.env.CAUGHT) await tx.query("SELECT 1/0").catch(() => {});`,
 	},
 	jobJava: {
 		`"` + everyAccount + `"`, `System.getenv("STEPS")`,
+		"String step) throws Exception {", `String step) throws Exception {
+			if (step.equals(System.getenv("FAILS"))) throw new Exception("refused");
+			if (step.equals(System.getenv("REFUSED"))) return 0;`,
 		"return 100;", `if (step.equals(System.getenv("HANG"))) new CompletableFuture<Void>().join(); return 100;`,
 		"cents, step).executeUpdate();", `cents, step).executeUpdate();
 			try { if (step.equals(System.getenv("CAUGHT"))) column(tx, "SELECT 1/0"); } catch (SQLException e) {}`,
 	},
 	jobGo: {
 		`"` + everyAccount + `"`, `os.Getenv("STEPS")`,
-		`"computing step", step)`, `"computing step", step); if step == os.Getenv("HANG") { time.Sleep(time.Hour) }`,
+		"(cents int64, err error) {", `(cents int64, err error) {
+			if step == os.Getenv("FAILS") { return 0, errors.New("refused") }
+			if step == os.Getenv("REFUSED") { return 0, nil }
+			if step == os.Getenv("HANG") { time.Sleep(time.Hour) }`,
 		"cents, step)", `cents, step); if step == os.Getenv("CAUGHT") { tx.Exec(ctx, "SELECT 1/0") }`,
 	},
 }
@@ -57,11 +68,18 @@ func listTwice(r *jobRun) {
 	r.wantCredits(creditedOnce)
 }
 
-func catchSQLError(r *jobRun) {
+// failSteps fails one step in save, and the next in compute. That one blocks the rest until its
+// failure becomes a result.
+func failSteps(r *jobRun) {
 	p := r.with("CAUGHT=2").start(time.Hour)
 	p.openGate()
 	p.wantExit("job not done: .*(transaction is aborted|rollback)")
 	r.wantCredits("1000000000")
+
+	r.with("FAILS=3").startUntil(time.Hour, "computing step 3").wantExit("job not done: .*refused")
+	r.wantCredits("1100000000")
+	r.with("REFUSED=3").start(time.Hour).finish()
+	r.wantCredits("1101111111")
 }
 
 // hangInStep also checks that a slow step does not use up the next one's time.

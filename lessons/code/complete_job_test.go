@@ -57,7 +57,7 @@ func TestCompleteJob(t *testing.T) {
 			for name, test := range map[string]func(*jobRun){
 				"another order":      reorderSteps,
 				"an id listed twice": listTwice,
-				"a caught SQL error": catchSQLError,
+				"steps that fail":    failSteps,
 				"a step that hangs":  hangInStep,
 				"no name":            misnameRun,
 			} {
@@ -67,9 +67,13 @@ func TestCompleteJob(t *testing.T) {
 	})
 	goRun(&running, t, "ids that are not text", func(t *testing.T) {
 		r := withoutSentinel(t, buildJob(t, jobJS))
-		for _, query := range []string{"SELECT now() AS id", "SELECT id AS other FROM account"} {
-			r.with("STEPS=" + query).start(time.Hour).wantExit("job not done: .*must return strings or numbers")
+		r.exec("ALTER TABLE account ALTER id TYPE date USING date '2030-01-01' + id::int")
+		for _, query := range []string{everyAccount, "SELECT to_json(account) AS id FROM account", "SELECT id AS other FROM account"} {
+			r.with("STEPS=" + query).start(time.Hour).wantExit("job not done: .*must return strings or numbers: select only the key.*::text")
 		}
+		// East of UTC, toISOString would give the previous day.
+		r.with("STEPS=SELECT id::text FROM account", "TZ=Asia/Kuala_Lumpur").start(time.Hour).finish()
+		r.wantCredits(creditedOnce)
 	})
 	goRun(&running, t, "text keys", func(t *testing.T) {
 		r := withoutSentinel(t, buildJob(t, jobJS))

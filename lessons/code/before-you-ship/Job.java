@@ -42,17 +42,17 @@ public class Job {
 
   static final String JOB = "bonus"; // no other job may have this name
 
-  // Returns the id of every step, saved or not, in any order.
+  // Returns the id of every step, saved or not, in any order and
+  // within 5 s. Select only the key, and cast a date with ::text.
   static List<String> listSteps(Connection tx, String run)
       throws SQLException {
     return column(tx, "SELECT id FROM account ORDER BY id");
   }
 
   // Does a step's slow work. It may run twice, so only read, with
-  // transaction(tx -> ...), and give an e-mail or a payment an
-  // idempotency key: JOB, run and step.
+  // transaction(tx -> ...), and give an e-mail an idempotency key:
+  // JOB, run and step.
   static long compute(String run, String step) throws Exception {
-    System.out.println("computing step " + step);
     Thread.sleep(1000);
     return 100;
   }
@@ -90,6 +90,7 @@ public class Job {
     for (String step : steps) {
       timer.cancel(false); // to restart the time limit
       timer = timers.schedule(halt, STEP_LIMIT, MILLISECONDS);
+      System.out.println("computing step " + step);
       var result = compute(run, step);
       if (Thread.interrupted()) { // by SIGTERM
         throw new InterruptedException();

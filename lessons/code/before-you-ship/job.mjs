@@ -30,7 +30,8 @@ const STEP_LIMIT = 60_000; // a slower step ends the process
 
 const JOB = "bonus"; // no other job may have this name
 
-// Returns the id of every step, saved or not, in any order.
+// Returns the id of every step, saved or not, in any order and
+// within 5 s. Select only the key, and cast a date with ::text.
 /** @type {(tx: pg.PoolClient, run: string) => Promise<string[]>} */
 async function listSteps(tx, run) {
   console.log(`listing the steps of ${run}`);
@@ -39,11 +40,10 @@ async function listSteps(tx, run) {
 }
 
 // Does a step's slow work. It may run twice, so only read from db, and
-// give an e-mail or a payment an idempotency key: JOB, run and step.
+// give an e-mail an idempotency key: JOB, run and step.
 /** @type {(run: string, step: string, signal: AbortSignal) =>
  *   Promise<number>} */
 async function compute(run, step, signal) {
-  console.log(`computing step ${step}`);
   await sleep(1000, null, { signal });
   return 100;
 }
@@ -81,13 +81,15 @@ async function resume(run, signal) {
     const saved = new Set(rows.map((row) => row.step));
     const ids = (await listSteps(tx, run)).map((id) => {
       if (typeof id !== "object" && id !== undefined) return String(id);
-      throw new Stop("listSteps must return strings or numbers");
+      throw new Stop("listSteps must return strings or numbers: " +
+        "select only the key, and cast it in SQL, as in day::text");
     });
     return { fence, steps: ids.filter((id) => !saved.has(id)) };
   });
   console.log(`steps left: ${steps.length}`);
   for (const step of steps) {
     timer.refresh();
+    console.log(`computing step ${step}`);
     const result = await compute(run, step, signal);
     signal.throwIfAborted();
     // part job

@@ -48,7 +48,8 @@ const stepLimit = time.Minute // a slower step ends the process
 
 const job = "bonus" // no other job may have this name
 
-// listSteps returns the id of every step, saved or not, in any order.
+// listSteps returns the id of every step, saved or not, in any order
+// and within 5 s. Select only the key, and cast a date with ::text.
 func listSteps(
 	ctx context.Context, tx pgx.Tx, run string,
 ) ([]string, error) {
@@ -60,12 +61,10 @@ func listSteps(
 }
 
 // compute does a step's slow work. It may run twice, so only read from
-// db, and give an e-mail or a payment an idempotency key: job, run and
-// step.
+// db, and give an e-mail an idempotency key: job, run and step.
 func compute(
 	ctx context.Context, db *pgxpool.Pool, run, step string,
 ) (cents int64, err error) {
-	fmt.Println("computing step", step)
 	select {
 	case <-time.After(time.Second):
 		return 100, nil
@@ -123,6 +122,7 @@ func resume(ctx context.Context, db *pgxpool.Pool, run string) error {
 	fmt.Println("steps left:", len(steps))
 	for _, step := range steps {
 		timer.Reset(stepLimit)
+		fmt.Println("computing step", step)
 		result, err := compute(ctx, db, run, step)
 		if err != nil {
 			return err
