@@ -37,7 +37,7 @@ type askAPI struct {
 	log      *slog.Logger
 }
 
-func (a *askAPI) register(mux *http.ServeMux) error {
+func (a *askAPI) register(mux *http.ServeMux) {
 	index := sync.OnceValue(func() *tutor.Index {
 		return tutor.NewIndex(tutor.Content{Course: a.course, Glossary: a.glossary, Pitfalls: a.pitfalls, Phrases: a.phrases})
 	})
@@ -57,7 +57,6 @@ func (a *askAPI) register(mux *http.ServeMux) error {
 			}))
 		}
 	}
-	return nil
 }
 
 func (a *askAPI) answer(w http.ResponseWriter, r *http.Request, index func() *tutor.Index) (tutor.Answer, int) {
@@ -105,32 +104,4 @@ func (a *askAPI) answer(w http.ResponseWriter, r *http.Request, index func() *tu
 func (a *askAPI) resolve(ctx context.Context, lang string, request tutor.Request) (*tutor.Context, error) {
 	l, _ := a.course.Lesson(lang, request.Lesson)
 	return tutor.Resolver{Lang: lang, Phrases: a.phrases[lang], Library: a.library, Runs: a.runs}.Resolve(ctx, request, l)
-}
-
-// HasAsk reports whether the page has the "Ask" panel. In a room, only a viewer has it. The page
-// offers it while they explore and no poll is open, because it would reveal the answer.
-func (v *view) HasAsk() bool {
-	if v.Room != nil {
-		return v.Room.Role == "view" && v.Room.Live == nil
-	}
-	switch v.Main {
-	case "course", "lesson", "play", "run", "matrix", "libraries", "cheat-sheet", "before-you-ship", "glossary":
-		return true
-	}
-	return v.Editor != nil
-}
-
-// AskPlace returns the lesson that the page belongs to, as SLUG or SLUG/BLOCK.
-func (v *view) AskPlace() string {
-	switch {
-	case v.Room != nil:
-		return v.Room.Slug
-	case v.Lesson != nil:
-		return v.Lesson.Slug
-	case v.Editor != nil && v.Editor.Lesson != nil:
-		return v.Editor.Lesson.Slug + "/" + v.Editor.Anchor
-	case v.Stage != nil && v.Stage.Challenge != nil:
-		return v.Stage.Challenge.Name()
-	}
-	return ""
 }

@@ -20,7 +20,7 @@ type staticFiles struct {
 	errors *errorPages
 }
 
-func (f *staticFiles) register(mux *http.ServeMux) error {
+func (f *staticFiles) register(mux *http.ServeMux) {
 	mux.Handle("GET "+web.Prefix, f.assets)
 	mux.HandleFunc("GET "+strings.TrimSuffix(web.Prefix, "/"), func(w http.ResponseWriter, r *http.Request) {
 		f.errors.serve(w, r, http.StatusNotFound) // without this route, the mux would redirect
@@ -29,5 +29,4 @@ func (f *staticFiles) register(mux *http.ServeMux) error {
 		w.Header().Set("Cache-Control", "public, max-age=86400")
 		http.ServeFileFS(w, r, templates.FS, "icon.svg")
 	})
-	return nil
 }

@@ -1,7 +1,6 @@
 package site
 
 import (
-	"html/template"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -61,14 +60,17 @@ type classPages struct {
 	csrf       *http.CrossOriginProtection
 	layout     *pageLayout
 	errors     *errorPages
-
-	template *template.Template // set by register
 }
 
-func (p *classPages) register(mux *http.ServeMux) (err error) {
-	if p.template, err = parseTemplates("class.html", "class-table.html"); err != nil {
-		return err
-	}
+// classData is the data for the pages of classes.
+type classData struct {
+	*view
+	Class *classView
+}
+
+var classTemplate = newPageTemplate[*classData]("class.html", "class-table.html")
+
+func (p *classPages) register(mux *http.ServeMux) {
 	mux.HandleFunc("GET /c/{code}", p.redirectShortLink)
 	for _, lang := range phrase.Languages {
 		at := "/" + lang + "/class"
@@ -80,7 +82,6 @@ func (p *classPages) register(mux *http.ServeMux) (err error) {
 		mux.HandleFunc("POST "+at+"/{code}/table", p.form(p.managed(p.manage)))
 		mux.HandleFunc("GET "+at+"/{code}/results.csv", p.managed(p.serveCSV))
 	}
-	return nil
 }
 
 // form is middleware that accepts only small forms submitted from this site's pages.
@@ -107,7 +108,8 @@ func (p *classPages) show(w http.ResponseWriter, r *http.Request, status int, c 
 		return
 	}
 	v := p.layout.view(lang, rest)
-	v.Main, v.Class, v.Title = "class", c, v.Say("site.class.title")+" · Lockstep"
+	v.LoadsProgress, v.ChecksProxy, v.WarnsUnsaved = true, true, p.layout.losesData
+	v.Main, v.Title = "class", v.Say("site.class.title")+" · Lockstep"
 	if c.Class.Title != "" {
 		v.Title = c.Class.Title + " · " + v.Title
 	}
@@ -115,7 +117,7 @@ func (p *classPages) show(w http.ResponseWriter, r *http.Request, status int, c 
 	if c.Page == "index" {
 		c.Taught = taughtClasses(p.classes, r)
 	}
-	serveUncached(w, p.template, v, status)
+	classTemplate.serveUncached(w, &classData{v, c}, status)
 }
 
 func (p *classPages) redirectShortLink(w http.ResponseWriter, r *http.Request) {

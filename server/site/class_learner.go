@@ -22,11 +22,10 @@ type learnerAPI struct {
 	phrases   map[string]phrase.Catalog
 }
 
-func (a *learnerAPI) register(mux *http.ServeMux) error {
+func (a *learnerAPI) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("POST /"+lang+"/classwork/{action}", a.serve)
 	}
-	return nil
 }
 
 // membership describes a learner's own entry in a class.

@@ -58,13 +58,12 @@ type roomOffer struct {
 	Fragment string `json:"fragment"` // for the command "task-show"
 }
 
-func (a *roomTaskAPI) register(mux *http.ServeMux) error {
+func (a *roomTaskAPI) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		at := "/" + lang + "/room/{code}/task"
 		mux.HandleFunc("GET "+at, a.loader.withRoom(a.serveTask))
 		mux.HandleFunc("POST "+at, a.loader.withRoom(a.serveAttempt))
 	}
-	return nil
 }
 
 // serveTask describes the task in ?name=, or else lists all tasks.

@@ -42,8 +42,13 @@
 //	exerciseGrader  grading, for the editor, classes and rooms
 //	roomLoader      the room that a request names
 //
-// The templates in web/templates refer by name to the exported fields and methods of this
-// package's view types. The compiler does not check those references.
+// Each page has its own data type, such as lessonData, and declares its files of web/templates
+// with newPageTemplate. The type embeds view, through which the page chooses its header and
+// scripts, so a new page changes layout.html only for a link in the menu. Pages that list the
+// lessons embed view through courseData, and those with a stage through stageData.
+//
+// TestTemplatesMatchTheirData checks the fields and methods that each page's templates name. It
+// misses nil pointers, and the argument of every {{template}} call after a template's first.
 //
 // [Listen] and [Serve] run an HTTP server until its context is done.
 package site

@@ -56,24 +56,32 @@ func (x *editorView) Rebased(text template.HTML) template.HTML {
 // Checkable reports whether the page offers the lock check and a driver.
 func (x *editorView) Checkable() bool { return x.Exercise == nil && !x.Traffic }
 
-func (e *editorPages) register(mux *http.ServeMux) error {
-	t, err := parseTemplates("play.html", "challenge.html", "editor.html", "exercise.html")
-	if err != nil {
-		return err
-	}
-	for _, lang := range phrase.Languages {
-		mux.HandleFunc("GET /"+lang+"/code", func(w http.ResponseWriter, r *http.Request) { e.serve(w, r, t) })
-		mux.Handle("GET /"+lang+"/code/{$}", movedTo("../code"))
-	}
-	return nil
+// editorData is the data for the code page. Stage and Editor are nil if the server runs no programs.
+type editorData struct {
+	*stageData
+	Editor *editorView
 }
 
-func (e *editorPages) serve(w http.ResponseWriter, r *http.Request, t *template.Template) {
+var editorTemplate = newPageTemplate[*editorData](withStage("editor.html", "exercise.html")...)
+
+func newEditorData(v *stageData, x *editorView) *editorData {
+	v.Main, v.InEditor, v.LoadsProgress, v.KeepsFragment = "code", true, true, true
+	return &editorData{v, x}
+}
+
+func (e *editorPages) register(mux *http.ServeMux) {
+	for _, lang := range phrase.Languages {
+		mux.HandleFunc("GET /"+lang+"/code", e.serve)
+		mux.Handle("GET /"+lang+"/code/{$}", movedTo("../code"))
+	}
+}
+
+func (e *editorPages) serve(w http.ResponseWriter, r *http.Request) {
 	lang := langOf(r)
 	if !e.library.ProgramsEnabled() {
 		v := e.layout.view(lang, "code")
-		v.Main, v.Title = "code", v.Say("editor.title")+" · Lockstep"
-		serveUncached(w, t, v, http.StatusNotFound)
+		v.Title = v.Say("editor.title") + " · Lockstep"
+		editorTemplate.serveUncached(w, newEditorData(&stageData{view: v}, nil), http.StatusNotFound)
 		return
 	}
 	x := e.finder.find(lang, r.URL.Query())
@@ -82,7 +90,7 @@ func (e *editorPages) serve(w http.ResponseWriter, r *http.Request, t *template.
 		return
 	}
 	p, err := e.cache.get(r.Context(), lang+"/code?"+x.Query, func() (*page, error) {
-		return e.render(r.Context(), t, lang, x)
+		return e.render(r.Context(), lang, x)
 	})
 	if err == nil {
 		p.serve(w, r)
@@ -91,7 +99,7 @@ func (e *editorPages) serve(w http.ResponseWriter, r *http.Request, t *template.
 	}
 }
 
-func (e *editorPages) render(ctx context.Context, t *template.Template, lang string, x *editorView) (*page, error) {
+func (e *editorPages) render(ctx context.Context, lang string, x *editorView) (*page, error) {
 	play := newPlayer(ctx, e.library, e.runs)
 	if x.Exercise != nil {
 		opening, err := grading.Opening(play, x.Exercise)
@@ -115,14 +123,16 @@ func (e *editorPages) render(ctx context.Context, t *template.Template, lang str
 	if err != nil {
 		return nil, err
 	}
-	v.Editor, v.Main = x, "code"
+	if x.Lesson != nil {
+		v.AskPlace = x.Lesson.Slug + "/" + x.Anchor
+	}
 	v.Title, v.Description = x.Title+" · Lockstep", v.Say(x.Lede())
 	v.Canonical = lang + "/code?" + x.Query
 	for i := range v.Languages {
 		v.Languages[i].Address += "?" + x.Query
 	}
 	v.Stage.dropBuiltinLock()
-	return renderPage(t, v)
+	return editorTemplate.render(newEditorData(v, x))
 }
 
 // dropBuiltinLock removes the text and fields that describe or configure the scenario's own

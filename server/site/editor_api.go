@@ -33,13 +33,12 @@ type editorAPI struct {
 	log       *slog.Logger
 }
 
-func (a *editorAPI) register(mux *http.ServeMux) error {
+func (a *editorAPI) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.Handle("POST /"+lang+"/code", a.handler(a.submit))
 		mux.Handle("POST /"+lang+"/check", a.handler(a.checker.check))
 		mux.Handle("POST /"+lang+"/missing-await", a.handler(a.exercises.findAwait))
 	}
-	return nil
 }
 
 // programRequest asks to run source code with the faults and parameters of a run link. If

@@ -3,7 +3,6 @@ package site
 import (
 	"bytes"
 	"fmt"
-	"html/template"
 	"log/slog"
 	"net/http"
 	"runtime/debug"
@@ -16,15 +15,18 @@ const maxPathLength = 200
 
 // errorPages writes the translated pages for failed requests.
 type errorPages struct {
-	layout   *pageLayout
-	template *template.Template
-	log      *slog.Logger
+	layout *pageLayout
+	log    *slog.Logger
 }
 
-func newErrorPages(layout *pageLayout, log *slog.Logger) (*errorPages, error) {
-	t, err := parseTemplates("error.html")
-	return &errorPages{layout, t, log}, err
+// errorData is the data for an error page.
+type errorData struct {
+	*view
+	Status int
+	Detail string // the cause, if known
 }
+
+var errorTemplate = newPageTemplate[*errorData]("error.html")
 
 // serve writes an error page in the language of the path, or else the browser's. The
 // page's relative links grow with the depth of the path, so an overlong path gets a line of
@@ -48,13 +50,13 @@ func (e *errorPages) serveDetail(w http.ResponseWriter, r *http.Request, status 
 		return
 	}
 	v.Root = strings.Repeat("../", strings.Count(path, "/"))
-	v.Status, v.Detail, v.Main = status, detail, "error"
+	v.Main, v.Preview = "error", nil
 	v.Title = v.Say(title) + " · Lockstep"
 	for i := range v.Languages { // the page exists in no language, so link to the home pages
 		v.Languages[i].Address = v.Root + v.Languages[i].Lang + "/"
 	}
 	var b bytes.Buffer
-	err := e.template.ExecuteTemplate(&b, "layout", v)
+	err := errorTemplate.execute(&b, "layout", &errorData{v, status, detail})
 	h := w.Header()
 	h.Set("Cache-Control", "no-store")
 	if err != nil {

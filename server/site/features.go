@@ -12,8 +12,8 @@ import (
 
 // feature is a part of the site that has its own routes.
 type feature interface {
-	// register parses the feature's templates and adds its routes to mux.
-	register(mux *http.ServeMux) error
+	// register adds the feature's routes to mux.
+	register(mux *http.ServeMux)
 }
 
 // newFeatures builds every feature that c enables. It creates the few things that features
@@ -40,7 +40,7 @@ func newFeatures(c *Config, layout *pageLayout, errors *errorPages) []feature {
 // courseFeatures returns the home page, the lessons, progress and the "Ask" panel.
 func courseFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.CrossOriginProtection) []feature {
 	return []feature{
-		&homePage{course: c.Course, library: c.Library, runs: c.Runs, layout: layout, errors: errors, log: c.Log},
+		&homePage{course: c.Course, scenarios: countScenarios(c.Groups), library: c.Library, runs: c.Runs, layout: layout, errors: errors, log: c.Log},
 		&lessonPages{course: c.Course, layout: layout, errors: errors, log: c.Log},
 		&controlAPI{course: c.Course, library: c.Library, runs: c.Runs, phrases: c.Phrases, errors: errors, log: c.Log},
 		&stillsAPI{course: c.Course, runs: c.Runs, phrases: c.Phrases, cache: newPageCache(), errors: errors, log: c.Log},
@@ -86,7 +86,10 @@ func simulationFeatures(c *Config, layout *pageLayout, errors *errorPages, stage
 }
 
 func newStageBuilder(c *Config, layout *pageLayout) *stageBuilder {
-	return &stageBuilder{course: c.Course, library: c.Library, runs: c.Runs, phrases: c.Phrases, sources: sourceFiles{c.Library, c.Source}, layout: layout}
+	return &stageBuilder{
+		course: c.Course, library: c.Library, runs: c.Runs, phrases: c.Phrases, sources: sourceFiles{c.Library, c.Source}, layout: layout,
+		scenarios: countScenarios(c.Groups), embedRestricted: c.FrameAncestors != "" && c.FrameAncestors != "*",
+	}
 }
 
 // editorFeatures returns the editor's page and its API.

@@ -41,21 +41,24 @@ type lessonLink struct {
 	Lang    string // the lesson's language, if it differs from the page's
 }
 
-func (g *glossaryPage) register(mux *http.ServeMux) error {
-	t, err := parseTemplates("glossary.html")
-	if err != nil {
-		return err
-	}
+// glossaryData is the data for the glossary page.
+type glossaryData struct {
+	*view
+	Glossary *glossaryView
+}
+
+var glossaryTemplate = newPageTemplate[*glossaryData]("glossary.html")
+
+func (g *glossaryPage) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
-		mux.Handle("GET /"+lang+"/glossary", lazyView(g.errors, t, "glossary", func() (*view, error) {
+		mux.Handle("GET /"+lang+"/glossary", lazyView(g.errors, glossaryTemplate, "glossary", func() (*glossaryData, error) {
 			v := g.layout.view(lang, "glossary")
-			v.Glossary = g.view(lang)
+			v.HasAsk = true
 			v.Title, v.Description = v.Say("glossary.title")+" · Lockstep", v.Say("glossary.lede")
 			v.Main, v.Canonical, v.Translations = "glossary", lang+"/glossary", v.Languages
-			return v, nil
+			return &glossaryData{v, g.view(lang)}, nil
 		}))
 	}
-	return nil
 }
 
 func (g *glossaryPage) view(lang string) *glossaryView {

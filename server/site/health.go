@@ -10,10 +10,9 @@ type healthChecks struct {
 	ready func() error // reports why rooms cannot be stored; nil for always ready
 }
 
-func (h *healthChecks) register(mux *http.ServeMux) error {
+func (h *healthChecks) register(mux *http.ServeMux) {
 	mux.HandleFunc("GET /healthz", serveOK)
 	mux.HandleFunc("GET /readyz", h.serveReady)
-	return nil
 }
 
 func serveOK(w http.ResponseWriter, _ *http.Request) {

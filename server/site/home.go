@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
+	"strconv"
 
 	"lockstep/server/lesson"
 	"lockstep/sim/scenario"
@@ -19,9 +20,20 @@ type homePage struct {
 	layout  *pageLayout
 	errors  *errorPages
 	log     *slog.Logger
+
+	scenarios int // in the playground
 }
 
-func (h *homePage) register(mux *http.ServeMux) error {
+// homeData is the data for the home page.
+type homeData struct {
+	courseData
+	Home   *homeSceneView // nil if the scene cannot be simulated
+	Worlds string         // the number of scenarios in the playground
+}
+
+var homeTemplate = newPageTemplate[*homeData]("course.html", "home-scene.html", "home-symptoms.html")
+
+func (h *homePage) register(mux *http.ServeMux) {
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Vary", "Accept-Language")
 		redirect(w, r, preferredLang(r)+"/", http.StatusFound)
@@ -30,29 +42,24 @@ func (h *homePage) register(mux *http.ServeMux) error {
 		mux.Handle("GET /"+lang, movedTo(lang+"/"))
 		mux.Handle("GET /"+lang+"/{$}", &lazyPage{errors: h.errors, name: "home", render: func() (translatedPages, error) { return h.render(lang) }})
 	}
-	return nil
 }
 
 // render renders the home page in one language. The lessons stay reachable if the scene
 // cannot be simulated.
 func (h *homePage) render(lang string) (translatedPages, error) {
-	t, err := parseTemplates("course.html", "home-scene.html", "home-symptoms.html")
-	if err != nil {
-		return translatedPages{}, err
-	}
 	runs, err := h.playRuns(context.Background())
 	result := translatedPages{pages: make(map[string]*page), complete: err == nil || errors.Is(err, errNoHomeScene)}
 	if !result.complete {
 		h.log.Error("site: cannot play the home page's scene", "err", err)
 	}
-	v := h.layout.view(lang, "")
+	v := &homeData{courseData: newCourseData(h.layout.view(lang, ""), ""), Worlds: strconv.Itoa(h.scenarios)}
 	v.Title = "Lockstep · " + v.Say("site.course")
 	v.Description = v.Say("site.course.lede")
-	v.Main, v.Course = "course", lessonEntries(h.course, v.phrases, lang, "")
+	v.Main, v.HasAsk = "course", true
 	v.Canonical, v.Translations = lang+"/", v.Languages
 	if runs != nil {
 		v.Home, v.Viewer = newHomeSceneView(v.Lang, v.phrases, runs), h.layout.viewerIn(lang)
 	}
-	result.pages[lang], err = renderPage(t, v)
+	result.pages[lang], err = homeTemplate.render(v)
 	return result, err
 }

@@ -22,7 +22,7 @@ type signpostEntry struct {
 }
 
 // Symptoms returns the symptoms that this course explains.
-func (v *view) Symptoms() (found []signpostEntry) {
+func (v *homeData) Symptoms() (found []signpostEntry) {
 	for _, s := range symptoms {
 		if i := slices.IndexFunc(v.Course, func(e lessonEntry) bool { return e.Slug == s.Slug }); i >= 0 {
 			found = append(found, signpostEntry{s.ID, v.Course[i]})

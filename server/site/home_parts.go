@@ -7,7 +7,7 @@ import (
 )
 
 // PartLength returns the time that a part's lessons take, and the number of code exercises besides.
-func (v *view) PartLength(p coursePart) string {
+func (v *courseData) PartLength(p coursePart) string {
 	minutes, exercises := 0, 0
 	for _, e := range p.Lessons {
 		minutes, exercises = minutes+e.Minutes, exercises+e.Exercises
@@ -34,7 +34,7 @@ func (v *view) PartLength(p coursePart) string {
 func (p coursePart) IsElective() bool { return p.Number != "" && p.ID != lesson.LocksPart }
 
 // ElectivesFollow reports whether the part after the page's lesson is an elective one.
-func (v *view) ElectivesFollow() bool {
+func (v *lessonData) ElectivesFollow() bool {
 	next := v.NextLesson()
 	return next != nil && v.part(next.Part).IsElective()
 }

@@ -21,19 +21,19 @@ type pageLayout struct {
 	phrases map[string]phrase.Catalog
 	viewers viewers
 	laptop  *laptop.Laptop // nil except under lockstep teach
+
+	losesData bool // the server cannot write to its data folder, and works from memory
 }
 
 func newPageLayout(c *Config) *pageLayout {
 	return &pageLayout{course: c.Course, library: c.Library, phrases: c.Phrases, viewers: newViewers(c.Phrases), laptop: c.Laptop, common: view{
-		HasRooms:        c.Rooms != nil,
-		Classes:         c.Classes != nil,
-		Model:           c.Model,
-		WatchVersion:    c.WatchVersion,
-		PublicURL:       strings.TrimSuffix(c.URL, "/"),
-		EmbedRestricted: c.FrameAncestors != "" && c.FrameAncestors != "*",
-		course:          c.Course,
-		assets:          c.Assets,
-		scenarioCount:   countScenarios(c.Groups),
+		HasRooms:     c.Rooms != nil,
+		Classes:      c.Classes != nil,
+		Model:        c.Model,
+		WatchVersion: c.WatchVersion,
+		PublicURL:    strings.TrimSuffix(c.URL, "/"),
+		course:       c.Course,
+		assets:       c.Assets,
 	}}
 }
 
@@ -43,6 +43,7 @@ func (l *pageLayout) view(lang, rest string) *view {
 	v := l.common
 	v.Lang, v.phrases = lang, l.phrases[lang]
 	v.Root = strings.Repeat("../", 1+strings.Count(rest, "/"))
+	v.setPreview("", "")
 	v.HasCheatSheet = l.course != nil && l.course.CheatSheet(lang) != nil
 	v.HasShipPage = l.course != nil && l.course.Reference(lang, shipPage) != nil
 	if l.course != nil {
@@ -73,22 +74,17 @@ func (l *pageLayout) rootURL(r *http.Request) string {
 	return remote.Origin(r) + "/"
 }
 
-// renderEach renders NAME.html in every language, calling fill to supply its data. The name is
-// also the page's path and part of its phrase keys.
-func (l *pageLayout) renderEach(name string, fill func(*view)) (map[string]*page, error) {
-	t, err := parseTemplates(name + ".html")
-	if err != nil {
-		return nil, err
-	}
+// renderEach renders a page in every language, calling fill to supply its data. The name is
+// the page's path and part of its phrase keys.
+func renderEach[D pageData](l *pageLayout, t pageTemplate[D], name string, fill func(*view) D) (_ map[string]*page, err error) {
 	pages := make(map[string]*page)
 	for _, lang := range phrase.Languages {
 		v := l.view(lang, name)
 		v.phrases = withNonBreakingUnits(v.phrases)
-		fill(v)
 		v.Title = v.Say("site."+name) + " · Lockstep"
 		v.Description = v.Say("site." + name + ".link")
 		v.Main, v.Canonical, v.Translations = name, lang+"/"+name, v.Languages
-		if pages[lang], err = renderPage(t, v); err != nil {
+		if pages[lang], err = t.render(fill(v)); err != nil {
 			return nil, fmt.Errorf("page %s/%s: %w", lang, name, err)
 		}
 	}

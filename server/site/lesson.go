@@ -1,7 +1,6 @@
 package site
 
 import (
-	"html/template"
 	"log/slog"
 	"net/http"
 	"net/url"
@@ -20,12 +19,18 @@ type lessonPages struct {
 	log    *slog.Logger
 }
 
+// lessonData is the data for a lesson's page.
+type lessonData struct {
+	courseData
+	Lesson       *lesson.Lesson
+	Untranslated bool       // the lesson is shown in another language
+	Score        *scoreView // set in the last lesson of a part
+}
+
+var lessonTemplate = newPageTemplate[*lessonData]("lesson.html", "part-end.html")
+
 // register routes the lessons' pages, each of which is rendered on its first request.
-func (lp *lessonPages) register(mux *http.ServeMux) error {
-	t, err := parseTemplates("lesson.html", "part-end.html")
-	if err != nil {
-		return err
-	}
+func (lp *lessonPages) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		var pages sync.Map // *lazyPage by slug
 		withLesson := func(serve func(http.ResponseWriter, *http.Request, *lesson.Lesson)) http.HandlerFunc {
@@ -42,7 +47,7 @@ func (lp *lessonPages) register(mux *http.ServeMux) error {
 				redirect(w, r, url.PathEscape(l.Slug)+"/"+game.Challenges()[0].ID, http.StatusFound)
 				return
 			}
-			p, _ := pages.LoadOrStore(l.Slug, lp.page(t, lang, l))
+			p, _ := pages.LoadOrStore(l.Slug, lp.page(lang, l))
 			p.(*lazyPage).ServeHTTP(w, r)
 		}))
 		mux.Handle("GET /"+lang+"/lesson/{slug}/{$}", withLesson(func(w http.ResponseWriter, r *http.Request, l *lesson.Lesson) {
@@ -50,11 +55,11 @@ func (lp *lessonPages) register(mux *http.ServeMux) error {
 		}))
 	}
 	mux.HandleFunc("GET /media/{name}", lp.serveMedia)
-	return lp.registerReferences(mux)
+	lp.registerReferences(mux)
 }
 
-func (lp *lessonPages) page(t *template.Template, lang string, l *lesson.Lesson) *lazyPage {
-	return lazyView(lp.errors, t, l.Slug, func() (*view, error) {
+func (lp *lessonPages) page(lang string, l *lesson.Lesson) *lazyPage {
+	return lazyView(lp.errors, lessonTemplate, l.Slug, func() (*lessonData, error) {
 		if _, err := l.Played(); err != nil {
 			return nil, err
 		}
@@ -65,13 +70,14 @@ func (lp *lessonPages) page(t *template.Template, lang string, l *lesson.Lesson)
 	})
 }
 
-func (lp *lessonPages) view(lang string, l *lesson.Lesson) *view {
-	v := lp.layout.view(lang, "lesson/"+l.Slug)
+func (lp *lessonPages) view(lang string, l *lesson.Lesson) *lessonData {
+	v := &lessonData{courseData: newCourseData(lp.layout.view(lang, "lesson/"+l.Slug), l.Slug)}
 	v.Title = l.Title + " · Lockstep"
 	v.Description = l.Summary
 	v.Canonical = l.Lang + "/lesson/" + l.Slug
 	v.Translations = v.translationsOf(l)
-	v.Main, v.Course = "lesson", lessonEntries(lp.course, v.phrases, lang, l.Slug)
+	v.Main, v.TextFirst = "lesson", true
+	v.HasAsk, v.AskPlace = true, l.Slug
 	v.Lesson, v.Untranslated = l, l.TextLang != lang
 	v.Score = lp.scoreAfter(lang, l)
 	if len(l.Blocks) > 0 {

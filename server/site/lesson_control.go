@@ -40,11 +40,10 @@ type cachedControl struct {
 	body []byte // JSON; nil until computed. Failures are not cached.
 }
 
-func (a *controlAPI) register(mux *http.ServeMux) error {
+func (a *controlAPI) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("GET /"+lang+"/control/{slug}/{scene}", a.serve)
 	}
-	return nil
 }
 
 func (a *controlAPI) serve(w http.ResponseWriter, r *http.Request) {

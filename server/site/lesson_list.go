@@ -12,6 +12,17 @@ import (
 // maxNavLessons is how many lessons fit in the bar above a lesson on a phone.
 const maxNavLessons = 14
 
+// courseData is the part of a page's data that lists the lessons, with the learner's progress.
+type courseData struct {
+	*view
+	Course []lessonEntry
+}
+
+func newCourseData(v *view, currentSlug string) courseData {
+	v.LoadsProgress = true
+	return courseData{v, lessonEntries(v.course, v.phrases, v.Lang, currentSlug)}
+}
+
 // lessonEntry is an item in the list of lessons.
 type lessonEntry struct {
 	Slug, Title, Summary string
@@ -67,7 +78,7 @@ func partTitle(say phrase.Catalog, l *lesson.Lesson) string {
 }
 
 // Parts groups the course's lessons.
-func (v *view) Parts() []coursePart {
+func (v *courseData) Parts() []coursePart {
 	var parts []coursePart
 	for i, e := range v.Course {
 		if i == 0 || e.Part != v.Course[i-1].Part {
@@ -85,7 +96,7 @@ func (v *view) Parts() []coursePart {
 	return parts
 }
 
-func (v *view) part(id string) coursePart {
+func (v *courseData) part(id string) coursePart {
 	for _, p := range v.Parts() {
 		if p.ID == id {
 			return p
@@ -95,13 +106,13 @@ func (v *view) part(id string) coursePart {
 }
 
 // LessonPart returns the part of the page's lesson.
-func (v *view) LessonPart() coursePart { return v.part(v.Lesson.Part) }
+func (v *lessonData) LessonPart() coursePart { return v.part(v.Lesson.Part) }
 
 // AddedLessons returns the user's lessons that follow the course and name no part.
-func (v *view) AddedLessons() []lessonEntry { return v.part(lesson.AddedPart).Lessons }
+func (v *courseData) AddedLessons() []lessonEntry { return v.part(lesson.AddedPart).Lessons }
 
 // NearbyLessons returns the lessons near the current one in the same part of the course.
-func (v *view) NearbyLessons() []lessonEntry {
+func (v *lessonData) NearbyLessons() []lessonEntry {
 	lessons := v.LessonPart().Lessons
 	here := slices.IndexFunc(lessons, func(e lessonEntry) bool { return e.Here })
 	end := min(len(lessons), max(maxNavLessons, here+maxNavLessons/2))
@@ -110,7 +121,7 @@ func (v *view) NearbyLessons() []lessonEntry {
 
 // UntranslatedNotice returns the notice that says which language the lesson is shown in when
 // it has no translation into the page's language.
-func (v *view) UntranslatedNotice() string {
+func (v *lessonData) UntranslatedNotice() string {
 	switch lang := v.Lesson.TextLang; {
 	case lang == "en":
 		return v.Say("site.untranslated")
@@ -121,11 +132,11 @@ func (v *view) UntranslatedNotice() string {
 }
 
 // OnOverview reports whether the page is the overview, which precedes lesson 1.
-func (v *view) OnOverview() bool { return v.Lesson.Slug == overview.Slug }
+func (v *lessonData) OnOverview() bool { return v.Lesson.Slug == overview.Slug }
 
 // NextLesson returns the lesson after the current one, or nil if it is the last. After the overview,
 // it is the first lesson.
-func (v *view) NextLesson() *lessonEntry {
+func (v *lessonData) NextLesson() *lessonEntry {
 	if v.OnOverview() && len(v.Course) > 0 {
 		return &v.Course[0]
 	}

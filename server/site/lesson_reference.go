@@ -21,12 +21,16 @@ func (v *view) CompleteJob() string {
 	return v.Root + v.Lang + "/" + shipPage + "#" + anchor
 }
 
+// referenceData is the data for a reference page, such as the cheat sheet.
+type referenceData struct {
+	*view
+	Lesson *lesson.Lesson
+}
+
+var referenceTemplate = newPageTemplate[*referenceData]("cheat-sheet.html")
+
 // registerReferences routes the reference pages that the course has.
-func (lp *lessonPages) registerReferences(mux *http.ServeMux) error {
-	t, err := parseTemplates("cheat-sheet.html")
-	if err != nil {
-		return err
-	}
+func (lp *lessonPages) registerReferences(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		for _, page := range []string{lesson.CheatSheetPage, shipPage} {
 			l := lp.course.Reference(lang, page)
@@ -34,16 +38,15 @@ func (lp *lessonPages) registerReferences(mux *http.ServeMux) error {
 				continue
 			}
 			path := lang + "/" + page
-			mux.Handle("GET /"+path, lazyView(lp.errors, t, page, func() (*view, error) {
+			mux.Handle("GET /"+path, lazyView(lp.errors, referenceTemplate, page, func() (*referenceData, error) {
 				v := lp.layout.view(lang, page)
 				v.Title, v.Description = l.Title+" · Lockstep", l.Summary
 				v.Main, v.Canonical, v.Translations = page, l.Lang+"/"+page, v.translationsOf(l)
-				var err error
-				v.Lesson, err = l.Played()
-				return v, err
+				v.HasAsk, v.AskPlace = true, l.Slug
+				shown, err := l.Played()
+				return &referenceData{v, shown}, err
 			}))
 			mux.Handle("GET /"+path+"/{$}", movedTo("../"+page))
 		}
 	}
-	return nil
 }

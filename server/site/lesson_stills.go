@@ -20,11 +20,10 @@ type stillsAPI struct {
 	log     *slog.Logger
 }
 
-func (a *stillsAPI) register(mux *http.ServeMux) error {
+func (a *stillsAPI) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("GET /"+lang+"/stills/{slug}/{scene}", a.serve)
 	}
-	return nil
 }
 
 func (a *stillsAPI) serve(w http.ResponseWriter, r *http.Request) {

@@ -30,12 +30,19 @@ type librariesPage struct {
 	log         *slog.Logger
 }
 
-func (p *librariesPage) register(mux *http.ServeMux) error {
+// librariesData is the data for the libraries page.
+type librariesData struct {
+	*view
+	Libraries *librariesView
+}
+
+var librariesTemplate = newPageTemplate[*librariesData]("libraries.html")
+
+func (p *librariesPage) register(mux *http.ServeMux) {
 	page := &lazyPage{errors: p.errors, name: "libraries", render: p.render}
 	for _, lang := range phrase.Languages {
 		mux.Handle("GET /"+lang+"/libraries", page)
 	}
-	return nil
 }
 
 // render simulates the pitfalls and renders the page in every language. It does not
@@ -48,7 +55,9 @@ func (p *librariesPage) render() (translatedPages, error) {
 		return translatedPages{}, err
 	}
 	all, complete := p.playPitfalls(context.Background())
-	pages, err := p.layout.renderEach("libraries", func(v *view) {
+	pages, err := renderEach(p.layout, librariesTemplate, "libraries", func(base *view) *librariesData {
+		v := &librariesData{view: base}
+		v.HasAsk = true
 		b := librariesViewBuilder{v.Lang, v.phrases, p.library}
 		v.Libraries = b.build(tables, all)
 		v.Libraries.Problem = publicError(p.pitfallsErr, habits.Folder)
@@ -62,6 +71,7 @@ func (p *librariesPage) render() (translatedPages, error) {
 		for _, r := range librarycheck.RecordedResults() {
 			v.Libraries.Recorded = append(v.Libraries.Recorded, v.Libraries.withGuide(recordedPackage(v.phrases, r), p.course, v.Lang))
 		}
+		return v
 	})
 	return translatedPages{pages, complete && final}, err
 }
@@ -159,7 +169,9 @@ func (b librariesViewBuilder) build(tables []family, all []pitfallResult) *libra
 }
 
 // LibrariesLede returns the page's introductory sentence.
-func (v *view) LibrariesLede() string { return v.Say("site.libraries.lede", v.Libraries.Counts...) }
+func (v *librariesData) LibrariesLede() string {
+	return v.Say("site.libraries.lede", v.Libraries.Counts...)
+}
 
 // newLibraryRow returns a library's defaults with links to its pitfalls.
 func newLibraryRow(say phrase.Catalog, d *lockDefaults, baseline *lock.Options, all []pitfallView) libraryRow {

@@ -1,7 +1,6 @@
 package site
 
 import (
-	"bytes"
 	"net/http"
 	"strings"
 	"sync"
@@ -16,15 +15,17 @@ type manualPages struct {
 	errors *errorPages
 }
 
-// manualView is the data for manual.html.
-type manualView struct {
+// manualData is the data for manual.html.
+type manualData struct {
 	*view
 	Topic  manual.Page
 	Index  manual.Page
 	Titles map[string]string // by slug
 }
 
-func (m *manualPages) register(mux *http.ServeMux) error {
+var manualTemplate = newPageTemplate[*manualData]("manual.html")
+
+func (m *manualPages) register(mux *http.ServeMux) {
 	load := sync.OnceValues(m.render)
 	mux.Handle("GET /docs", movedTo("docs/"))
 	mux.HandleFunc("GET /docs/{topic...}", func(w http.ResponseWriter, r *http.Request) {
@@ -40,15 +41,10 @@ func (m *manualPages) register(mux *http.ServeMux) error {
 		}
 		p.serve(w, r)
 	})
-	return nil
 }
 
 func (m *manualPages) render() (map[string]*page, error) {
 	topics, err := manual.Load(docs.FS)
-	if err != nil {
-		return nil, err
-	}
-	t, err := parseTemplates("manual.html")
 	if err != nil {
 		return nil, err
 	}
@@ -61,11 +57,9 @@ func (m *manualPages) render() (map[string]*page, error) {
 		// The manual is not translated, so the language links lead to the home page.
 		v := m.layout.view("en", "")
 		v.Title, v.Main, v.Canonical = topic.Title+" · Lockstep", "manual", "docs/"+topic.Slug
-		var html bytes.Buffer
-		if err := t.ExecuteTemplate(&html, "layout", manualView{v, topic, topics[0], titles}); err != nil {
+		if pages[topic.Slug], err = manualTemplate.render(&manualData{v, topic, topics[0], titles}); err != nil {
 			return nil, err
 		}
-		pages[topic.Slug] = newPage(html.Bytes(), v.Lang)
 	}
 	for old, current := range manual.Merged {
 		pages[old] = pages[current]

@@ -33,12 +33,19 @@ type matrixPage struct {
 	errors  *errorPages
 }
 
-func (m *matrixPage) register(mux *http.ServeMux) error {
+// matrixData is the data for the matrix page.
+type matrixData struct {
+	*view
+	Matrix *matrixView
+}
+
+var matrixTemplate = newPageTemplate[*matrixData]("matrix.html")
+
+func (m *matrixPage) register(mux *http.ServeMux) {
 	page := &lazyPage{errors: m.errors, name: "matrix", render: m.render}
 	for _, lang := range phrase.Languages {
 		mux.Handle("GET /"+lang+"/matrix", page)
 	}
-	return nil
 }
 
 func (m *matrixPage) render() (translatedPages, error) {
@@ -50,7 +57,10 @@ func (m *matrixPage) render() (translatedPages, error) {
 	for i, c := range all {
 		named[i] = nameCell(m.library, c)
 	}
-	pages, err := m.layout.renderEach("matrix", func(v *view) { v.Matrix = matrixViewBuilder{v.Lang, v.phrases, m.library}.build(named) })
+	pages, err := renderEach(m.layout, matrixTemplate, "matrix", func(v *view) *matrixData {
+		v.HasAsk = true
+		return &matrixData{v, matrixViewBuilder{v.Lang, v.phrases, m.library}.build(named)}
+	})
 	return translatedPages{pages, true}, err
 }
 
@@ -241,4 +251,4 @@ func (m *matrixView) Counts() []string {
 }
 
 // Lede returns the matrix page's introductory sentence.
-func (v *view) Lede() string { return v.Say("site.matrix.lede", v.Matrix.Counts()...) }
+func (v *matrixData) Lede() string { return v.Say("site.matrix.lede", v.Matrix.Counts()...) }

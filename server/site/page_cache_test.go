@@ -91,9 +91,7 @@ func TestStagePagesAreCached(t *testing.T) {
 	site, _ := newSite(t)
 	s, cache, layout := http.NewServeMux(), newPageCache(), newPageLayout(&site.config)
 	for _, f := range simulationFeatures(&site.config, layout, site.errors, newStageBuilder(&site.config, layout), cache) {
-		if err := f.register(s); err != nil {
-			t.Fatal(err)
-		}
+		f.register(s)
 	}
 	for _, path := range stagePaths {
 		first := get(s, path).Body.String()

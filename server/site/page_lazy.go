@@ -1,7 +1,6 @@
 package site
 
 import (
-	"html/template"
 	"net/http"
 	"sync"
 )
@@ -23,14 +22,14 @@ type translatedPages struct {
 }
 
 // lazyView returns a page in one language, whose data comes from build.
-func lazyView(errors *errorPages, t *template.Template, name string, build func() (*view, error)) *lazyPage {
+func lazyView[D pageData](errors *errorPages, t pageTemplate[D], name string, build func() (D, error)) *lazyPage {
 	return &lazyPage{errors: errors, name: name, render: func() (translatedPages, error) {
 		v, err := build()
 		if err != nil {
 			return translatedPages{}, err
 		}
-		p, err := renderPage(t, v)
-		return translatedPages{pages: map[string]*page{v.Lang: p}, complete: true}, err
+		p, err := t.render(v)
+		return translatedPages{pages: map[string]*page{v.base().Lang: p}, complete: true}, err
 	}}
 }
 

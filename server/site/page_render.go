@@ -3,7 +3,9 @@ package site
 import (
 	"bytes"
 	"html/template"
+	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 
@@ -11,43 +13,77 @@ import (
 	"lockstep/web/templates"
 )
 
-// sharedTemplates holds the layout and the parts that all pages share. It is only ever cloned.
-var sharedTemplates = sync.OnceValues(func() (*template.Template, error) {
-	frames := template.Must(template.New("page").Parse(frame.Template("stage") + frame.Template("live")))
-	return frames.ParseFS(templates.FS, "layout.html", "ask.html", "ask-model.html", "share.html", "explore.html", "experiments.html", "panel.html", "shop.html", "room-frame.html", "invitation.html")
-})
+// sharedTemplates are part of every page.
+var sharedTemplates = []string{"layout.html", "ask.html", "ask-model.html"}
 
-// parseTemplates parses the named files of web/templates, together with the shared ones.
-func parseTemplates(names ...string) (*template.Template, error) {
-	shared, err := sharedTemplates()
-	if err != nil {
-		return nil, err
-	}
-	t, err := shared.Clone()
-	if err != nil {
-		return nil, err
-	}
-	return t.ParseFS(templates.FS, names...)
+// pageData is the data of one kind of page: a struct that embeds [view].
+type pageData interface{ base() *view }
+
+// pageTemplate renders one kind of page, and accepts only that page's data.
+type pageTemplate[D pageData] struct {
+	parsed func() (*template.Template, error)
 }
 
-func renderPage(t *template.Template, v *view) (*page, error) {
+// pageSource pairs a page's templates with the type of its data.
+type pageSource struct {
+	names []string // files of web/templates, or NAME-frame for a template of package frame
+	data  pageData // a nil pointer
+}
+
+// pageSources lists every page, so that a test can check its templates against its data.
+var pageSources []pageSource
+
+// newPageTemplate declares a page, whose templates are parsed on first use. Later ones override
+// earlier ones. Call it only to initialize a package-level variable.
+func newPageTemplate[D pageData](names ...string) pageTemplate[D] {
+	var data D
+	source := pageSource{slices.Concat(sharedTemplates, names), data}
+	pageSources = append(pageSources, source)
+	return pageTemplate[D]{sync.OnceValues(source.parse)}
+}
+
+func (s pageSource) parse() (t *template.Template, err error) {
+	t = template.New("page")
+	for _, name := range s.names {
+		if framed, ok := strings.CutSuffix(name, "-frame"); ok {
+			t, err = t.Parse(frame.Template(framed))
+		} else {
+			t, err = t.ParseFS(templates.FS, name)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return t, nil
+}
+
+// execute writes the named template. The whole page is "layout".
+func (p pageTemplate[D]) execute(w io.Writer, name string, data D) error {
+	t, err := p.parsed()
+	if err != nil {
+		return err
+	}
+	return t.ExecuteTemplate(w, name, data)
+}
+
+func (p pageTemplate[D]) render(data D) (*page, error) {
 	var b bytes.Buffer
-	if err := t.ExecuteTemplate(&b, "layout", v); err != nil {
+	if err := p.execute(&b, "layout", data); err != nil {
 		return nil, err
 	}
-	return newPage(b.Bytes(), v.Lang), nil
+	return newPage(b.Bytes(), data.base().Lang), nil
 }
 
 // serveUncached renders and writes a page that is specific to one request.
-func serveUncached(w http.ResponseWriter, t *template.Template, v *view, status int) {
-	var b strings.Builder
-	if err := t.ExecuteTemplate(&b, "layout", v); err != nil {
+func (p pageTemplate[D]) serveUncached(w http.ResponseWriter, data D, status int) {
+	var b bytes.Buffer
+	if err := p.execute(&b, "layout", data); err != nil {
 		panic(err) // ServeHTTP turns this into an error page
 	}
 	h := w.Header()
 	h.Set("Cache-Control", "no-store")
 	h.Set("Content-Type", "text/html; charset=utf-8")
-	h.Set("Content-Language", v.Lang)
+	h.Set("Content-Language", data.base().Lang)
 	w.WriteHeader(status)
-	w.Write([]byte(b.String()))
+	w.Write(b.Bytes())
 }

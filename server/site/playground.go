@@ -2,7 +2,6 @@ package site
 
 import (
 	"errors"
-	"html/template"
 	"net/http"
 	"slices"
 	"strconv"
@@ -25,21 +24,29 @@ type playgroundPages struct {
 	cache     *pageCache
 	layout    *pageLayout
 	errors    *errorPages
-
-	template *template.Template // set by register
 }
 
-func (pp *playgroundPages) register(mux *http.ServeMux) error {
-	t, err := parseTemplates("playground.html")
-	if err != nil {
-		return err
-	}
-	if pp.template, err = parseTemplates("play.html", "challenge.html"); err != nil {
-		return err
-	}
+// playgroundData is the data for the page of a scenario or a challenge.
+type playgroundData struct {
+	*stageData
+	Playground *playgroundView // nil in a challenge
+}
+
+var playgroundTemplate = newPageTemplate[*playgroundData](withStage()...)
+
+// emptyPlaygroundData is the data for a playground without scenarios, which has no stage.
+type emptyPlaygroundData struct {
+	*view
+	Playground *playgroundView
+}
+
+var emptyPlaygroundTemplate = newPageTemplate[*emptyPlaygroundData]("playground.html")
+
+func (pp *playgroundPages) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
-		list := lazyView(pp.errors, t, "playground", func() (*view, error) {
-			v := pp.layout.view(lang, "play")
+		list := lazyView(pp.errors, emptyPlaygroundTemplate, "playground", func() (*emptyPlaygroundData, error) {
+			v := &emptyPlaygroundData{view: pp.layout.view(lang, "play")}
+			v.setPreview(".playground", "/playground")
 			v.Playground = newPlaygroundView(v.Lang, v.phrases, pp.groups, pp.groupsErr)
 			v.Title, v.Description = v.Say("play")+" · Lockstep", v.Say("play.lede")
 			v.Main, v.Canonical, v.Translations = "playground", lang+"/play", v.Languages
@@ -50,7 +57,6 @@ func (pp *playgroundPages) register(mux *http.ServeMux) error {
 		mux.HandleFunc("GET /"+lang+"/play/{scenario}", pp.serveScenario)
 		mux.HandleFunc("GET /"+lang+"/lesson/{slug}/{id}", pp.serveChallenge)
 	}
-	return nil
 }
 
 // serveFront opens the first listed scenario, or serves list if there is none.
@@ -65,7 +71,7 @@ func (pp *playgroundPages) serveFront(w http.ResponseWriter, r *http.Request, li
 }
 
 // addPicker adds the scenario list to a playground page.
-func (pp *playgroundPages) addPicker(v *view, spec *stageSpec) {
+func (pp *playgroundPages) addPicker(v *playgroundData, spec *stageSpec) {
 	v.Playground = newPlaygroundView(v.Lang, v.phrases, pp.groups, pp.groupsErr)
 	v.Playground.addChallenges(pp.course, v.Lang, v.phrases, v.Root+v.Lang+"/lesson/")
 	if spec.front || v.Stage.Shop != "" {
@@ -73,6 +79,10 @@ func (pp *playgroundPages) addPicker(v *view, spec *stageSpec) {
 	}
 	if spec.query.title != "" {
 		v.Description = v.Say("address.description")
+	}
+	v.setPreview(".playground", "/playground")
+	if v.Stage.Panel != nil && spec.query.title != "" {
+		v.Preview.Title, v.Preview.Path = spec.query.title, "preview/"+v.Lang+"/lock.png?run="+spec.query.link
 	}
 	if !spec.simple {
 		v.Languages = slices.Clone(v.Languages)
@@ -116,14 +126,16 @@ func (pp *playgroundPages) serveStage(w http.ResponseWriter, r *http.Request, la
 		key += " puzzle"
 	}
 	p, err := pp.cache.get(r.Context(), key, func() (*page, error) {
-		v, err := pp.stage.build(r.Context(), lang, spec, spec.path())
+		stage, err := pp.stage.build(r.Context(), lang, spec, spec.path())
 		if err != nil {
 			return nil, err
 		}
+		v := &playgroundData{stageData: stage}
+		v.FirstRequest, v.MayRedirect = firstRequest(v.Stage.Link), spec.front && v.Rounds != nil
 		if spec.lab {
 			pp.addPicker(v, &spec)
 		}
-		return renderPage(pp.template, v)
+		return playgroundTemplate.render(v)
 	})
 	var incomplete *scenario.InputError
 	switch {

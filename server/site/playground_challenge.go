@@ -50,7 +50,7 @@ func (pp *playgroundPages) serveChallenge(w http.ResponseWriter, r *http.Request
 }
 
 // challengeView describes the challenge of page v, whose editable parameters are knobs.
-func (b *stageBuilder) challengeView(ctx context.Context, v *view, spec *stageSpec, knobs []playground.Knob) (*challengeView, error) {
+func (b *stageBuilder) challengeView(ctx context.Context, v *stageData, spec *stageSpec, knobs []playground.Knob) (*challengeView, error) {
 	x := &challengeView{Lesson: spec.lesson, Game: rounds.Of(spec.lesson), Trail: spec.puzzle, lessons: "../"}
 	if spec.start != nil { // a room's pages are elsewhere
 		x.lessons = v.Root + v.Lang + "/lesson/"
@@ -83,7 +83,7 @@ func (b *stageBuilder) challengeView(ctx context.Context, v *view, spec *stageSp
 	}
 	var err error
 	if spec.start != nil && x.Game != nil && onPage[len(onPage)-1] == all[len(all)-1] { // a room cannot leave for the ending's own page
-		v.Ending, err = b.endingView(ctx, v, x.Game)
+		v.Ending, err = b.endingView(ctx, v.view, x.Game)
 	}
 	return x, err
 }
@@ -111,8 +111,9 @@ func challengeAfter(l *lesson.Lesson, x *lesson.Challenge) *lesson.Challenge {
 }
 
 // describeChallenge gives a stage page the title and the parameters of its challenge.
-func (v *view) describeChallenge(spec *stageSpec) {
+func (v *stageData) describeChallenge(spec *stageSpec) {
 	x := v.Stage
+	v.LoadsProgress, v.AskPlace = true, x.Challenge.Name()
 	x.Title, x.Summary = v.Say("lesson.challenge."+spec.challenge.Kind), ""
 	for _, set := range x.Fieldsets {
 		for i := range set.Fields {
@@ -131,6 +132,7 @@ func (v *view) describeChallenge(spec *stageSpec) {
 	if x.Challenge.Game != nil {
 		x.Title, v.Title = x.Challenge.Round, spec.lesson.Title+" · Lockstep"
 		v.Description = spec.lesson.Lede // the summary may name the solutions
+		v.setPreview(".rounds", "/rounds/"+spec.lesson.Slug)
 	}
 	v.Canonical = spec.lesson.Lang + "/" + spec.path()
 	v.Translations = v.translationsOf(spec.lesson)

@@ -1,8 +1,6 @@
 package site
 
 import (
-	"strconv"
-
 	"lockstep/server/playground"
 	"lockstep/web/phrase"
 )
@@ -36,9 +34,6 @@ func newPlaygroundView(lang string, say phrase.Catalog, groups []playground.Grou
 	}
 	return x
 }
-
-// Worlds returns the number of scenarios in the playground, as a phrase argument.
-func (v *view) Worlds() string { return strconv.Itoa(v.scenarioCount) }
 
 func countScenarios(groups []playground.Group) int {
 	n := 0

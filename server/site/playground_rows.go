@@ -70,12 +70,11 @@ type rowsRefusal struct {
 	Field string `json:"field,omitempty"`
 }
 
-func (a *rowsAPI) register(mux *http.ServeMux) error {
+func (a *rowsAPI) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("GET /"+lang+"/rows", a.serve)
 		mux.HandleFunc("GET /"+lang+"/rows/sheet", a.serveSheet)
 	}
-	return nil
 }
 
 func (a *rowsAPI) serve(w http.ResponseWriter, r *http.Request) {

@@ -30,25 +30,15 @@ import (
 
 // linkPreview is the title and the image of a page's Open Graph tags.
 type linkPreview struct {
-	Title string
+	Title string // empty for the page's own
 	Path  string // from the server's root
 	Alt   string
 }
 
-// Preview returns the page's link preview.
-func (v *view) Preview() linkPreview {
-	kind, path := "", ""
-	switch x := v.Stage; {
-	case v.Main == "ending":
-		kind, path = ".table", "/table/"+v.Ending.Lesson.Slug
-	case x != nil && x.Challenge != nil && x.Challenge.Game != nil:
-		kind, path = ".rounds", "/rounds/"+x.Challenge.Lesson.Slug
-	case x != nil && x.Panel != nil && x.Panel.query.title != "":
-		return linkPreview{x.Panel.query.title, "preview/" + v.Lang + "/lock.png?run=" + x.Panel.query.link, v.Say("site.preview.alt.playground")}
-	case v.Playground != nil:
-		kind, path = ".playground", "/playground"
-	}
-	return linkPreview{v.Title, "preview/" + v.Lang + path + ".png", v.Say("site.preview.alt" + kind)}
+// setPreview chooses the page's link preview. The arguments are suffixes of the key of its
+// description, and of its path.
+func (v *view) setPreview(kind, path string) {
+	v.Preview = &linkPreview{Path: "preview/" + v.Lang + path + ".png", Alt: v.Say("site.preview.alt" + kind)}
 }
 
 // The size at which a preview's picture is laid out. It is shown at about twice that.
@@ -80,7 +70,7 @@ func newPreviewImages(c *Config, cache *strips.Cache, errors *errorPages) *previ
 // A previewPicture draws a preview in a language. It returns nil if the course has nothing to show.
 type previewPicture func(ctx context.Context, o draw.Options) (*draw.Picture, error)
 
-func (p *previewImages) register(mux *http.ServeMux) error {
+func (p *previewImages) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		for suffix, picture := range map[string]previewPicture{".png": p.home, "/playground.png": p.playground} {
 			mux.HandleFunc("GET /preview/"+lang+suffix, func(w http.ResponseWriter, r *http.Request) { p.serve(w, r, lang, picture) })
@@ -89,7 +79,6 @@ func (p *previewImages) register(mux *http.ServeMux) error {
 		mux.HandleFunc("GET /preview/"+lang+"/rounds/{file}", p.serveGame(lang, p.firstRound))
 		mux.HandleFunc("GET /preview/"+lang+"/table/{file}", p.serveGame(lang, p.table))
 	}
-	return nil
 }
 
 // serveGame returns the handler of a preview whose file is named after a lesson of rounds.

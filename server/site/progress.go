@@ -57,33 +57,55 @@ func (k *progressKeys) add(key string, optional bool) {
 	}
 }
 
-func (pp *progressPages) register(mux *http.ServeMux) error {
+// progressData is the data for the progress page.
+type progressData struct {
+	courseData
+	Progress *progressView
+}
+
+var progressTemplate = newPageTemplate[*progressData]("progress-summary.html", "progress.html")
+
+// completionData is the data for a completion record.
+type completionData struct {
+	*progressData
+	Record coursePart // the part that it covers
+}
+
+var completionTemplate = newPageTemplate[*completionData]("progress-summary.html", "completion.html")
+
+func (pp *progressPages) register(mux *http.ServeMux) {
 	if pp.syncAPI != nil {
 		mux.Handle("POST /progress/{action}", pp.csrf.Handler(pp.syncAPI))
 	}
-	for _, p := range []struct{ path, name, title string }{
-		{"progress", "progress", "site.progress.title"},
-		{"progress/completion", "completion", "site.progress.completion.title"},
-	} {
-		t, err := parseTemplates("progress-summary.html", p.name+".html")
-		if err != nil {
-			return err
-		}
-		for _, lang := range phrase.Languages {
-			mux.HandleFunc("GET /"+lang+"/"+p.path, func(w http.ResponseWriter, r *http.Request) {
-				v := pp.layout.view(lang, p.path)
-				v.Main, v.Title, v.Progress = p.name, v.Say(p.title)+" · Lockstep", pp.view(lang, v.phrases)
-				v.Course = lessonEntries(pp.course, v.phrases, lang, "")
-				if p.name == "completion" && !v.selectRecord(r.URL.Query().Get("part")) {
-					pp.errors.serve(w, r, http.StatusNotFound)
-					return
-				}
-				serveUncached(w, t, v, http.StatusOK) // served without allowFraming, so other sites cannot frame this page
-			})
-			mux.Handle("GET /"+lang+"/"+p.path+"/{$}", movedTo("../"+p.name))
-		}
+	for _, lang := range phrase.Languages {
+		at := "GET /" + lang + "/progress"
+		mux.HandleFunc(at, pp.serveProgress)
+		mux.Handle(at+"/{$}", movedTo("../progress"))
+		mux.HandleFunc(at+"/completion", pp.serveCompletion)
+		mux.Handle(at+"/completion/{$}", movedTo("../completion"))
 	}
-	return nil
+}
+
+func (pp *progressPages) serveProgress(w http.ResponseWriter, r *http.Request) {
+	v := pp.data(langOf(r), "progress", "site.progress.title")
+	v.Main, v.WarnsUnsaved = "progress", pp.layout.losesData
+	progressTemplate.serveUncached(w, v, http.StatusOK) // served without allowFraming, so other sites cannot frame this page
+}
+
+func (pp *progressPages) serveCompletion(w http.ResponseWriter, r *http.Request) {
+	v := &completionData{progressData: pp.data(langOf(r), "progress/completion", "site.progress.completion.title")}
+	v.Main = "completion"
+	if !v.selectRecord(r.URL.Query().Get("part")) {
+		pp.errors.serve(w, r, http.StatusNotFound)
+		return
+	}
+	completionTemplate.serveUncached(w, v, http.StatusOK)
+}
+
+func (pp *progressPages) data(lang, path, titleKey string) *progressData {
+	v := pp.layout.view(lang, path)
+	v.Title = v.Say(titleKey) + " · Lockstep"
+	return &progressData{newCourseData(v, ""), pp.view(lang, v.phrases)}
 }
 
 func (pp *progressPages) view(lang string, say phrase.Catalog) *progressView {
@@ -145,7 +167,7 @@ func progressPhrases(catalog phrase.Catalog) string {
 
 // selectRecord limits the completion record to the course part in ?part=, or else to the first
 // part. It reports false if there is no such part.
-func (v *view) selectRecord(id string) bool {
+func (v *completionData) selectRecord(id string) bool {
 	parts := v.Parts()
 	if id != "" {
 		for i := range v.Languages {

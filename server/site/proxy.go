@@ -21,12 +21,11 @@ type proxyAdvice struct {
 	socketLog, linksLog, keptPathLog lograte.OncePerMinute
 }
 
-func (p *proxyAdvice) register(mux *http.ServeMux) error {
+func (p *proxyAdvice) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("GET /"+lang+"/proxy/socket", p.serveSocket)
 		mux.HandleFunc("GET /"+lang+"/proxy/links", p.serveLinks)
 	}
-	return nil
 }
 
 // serveSocket answers a page whose WebSockets do not open, although this request arrived.

@@ -27,7 +27,7 @@ type roomActions struct {
 	errors  *errorPages
 }
 
-func (a *roomActions) register(mux *http.ServeMux) error {
+func (a *roomActions) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		at := "/" + lang + "/room/{code}"
 		mux.HandleFunc("POST "+at+"/claim", a.loader.withRoom(a.claim))
@@ -38,7 +38,6 @@ func (a *roomActions) register(mux *http.ServeMux) error {
 		mux.HandleFunc("GET "+at+"/score", a.loader.withRoom(a.serveScore))
 		mux.HandleFunc("GET "+at+"/run", a.loader.withRoom(a.redirectToRun))
 	}
-	return nil
 }
 
 // claim sets the owner's cookie if the form has the room's key.

@@ -62,14 +62,13 @@ type demoItem struct {
 	Available bool
 }
 
-func (d *roomDemos) register(mux *http.ServeMux) error {
+func (d *roomDemos) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		at := "/" + lang + "/room/{code}"
 		mux.HandleFunc("POST "+at+"/demo", d.loader.withRoom(d.serveCommand))
 		mux.HandleFunc("GET "+at+"/live/{action}", d.loader.withRoom(d.serveControl))
 		mux.HandleFunc("POST "+at+"/live/{action}", d.loader.withRoom(d.serveControl))
 	}
-	return nil
 }
 
 // menu returns the demos for a page of the room's owner.

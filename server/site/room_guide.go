@@ -30,7 +30,7 @@ var authoredTellings = map[pacing.Telling]string{pacing.ByAuthor: "author", paci
 
 // addGuide adds a scene's captions and level of detail to a room page, if the scene is still part
 // of its lesson.
-func (b *roomViewBuilder) addGuide(ctx context.Context, v *roomRequest, page *view) error {
+func (b *roomViewBuilder) addGuide(ctx context.Context, v *roomRequest, page *roomData) error {
 	l, authored := b.content.sceneIn(v.lang, v.scene())
 	if authored == nil {
 		return nil

@@ -40,7 +40,7 @@ type printedPage struct {
 
 // printRow returns the pages of a figure's row. A run that fails has none, and is reported when the
 // room reaches it.
-func (b *roomViewBuilder) printRow(v *roomRequest, page *view, row *roomSlide) []printedPage {
+func (b *roomViewBuilder) printRow(v *roomRequest, page *roomData, row *roomSlide) []printedPage {
 	l, s := b.content.sceneIn(v.lang, &v.scenes[row.Scene])
 	if s == nil {
 		pages, _ := b.printRounds(v, page, row)

@@ -15,7 +15,7 @@ import (
 )
 
 // printRounds returns the question and the outcome of each challenge in a row, and the ending after the last round.
-func (b *roomViewBuilder) printRounds(v *roomRequest, page *view, row *roomSlide) (pages []printedPage, err error) {
+func (b *roomViewBuilder) printRounds(v *roomRequest, page *roomData, row *roomSlide) (pages []printedPage, err error) {
 	scene := &v.scenes[row.Scene]
 	l, first := b.content.challengeIn(v.lang, scene)
 	if first == nil {
@@ -40,7 +40,7 @@ func (b *roomViewBuilder) printRounds(v *roomRequest, page *view, row *roomSlide
 	if !slices.Contains(challenges, all[len(all)-1]) {
 		return pages, nil
 	}
-	ending, err := b.stage.endingView(v.r.Context(), page, game)
+	ending, err := b.stage.endingView(v.r.Context(), page.view, game)
 	if err != nil {
 		return pages, err
 	}

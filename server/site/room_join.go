@@ -2,7 +2,6 @@ package site
 
 import (
 	"errors"
-	"html/template"
 	"net/http"
 	"net/url"
 	"strings"
@@ -18,21 +17,24 @@ const codeExample = "K7M 4QX"
 // joinForms serves the forms that ask for a room code, the presenter's key or the instructor
 // token, and the page that waits for an unavailable room.
 type joinForms struct {
-	layout   *pageLayout
-	errors   *errorPages
-	template *template.Template // set by register
+	layout *pageLayout
+	errors *errorPages
 }
 
-func (f *joinForms) register(mux *http.ServeMux) (err error) {
-	if f.template, err = parseTemplates("join.html"); err != nil {
-		return err
-	}
+// joinData is the data for the forms that lead into a room.
+type joinData struct {
+	*view
+	Join *joinView
+}
+
+var joinTemplate = newPageTemplate[*joinData]("join.html")
+
+func (f *joinForms) register(mux *http.ServeMux) {
 	mux.HandleFunc("GET /r", redirectToJoin)
 	mux.HandleFunc("GET /r/{code}", redirectToRoom)
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("GET /"+lang+"/room", f.serveEntry)
 	}
-	return nil
 }
 
 // joinView is the data for join.html, which asks for a room code, a key or a token.
@@ -98,7 +100,7 @@ func (f *joinForms) serveJoin(w http.ResponseWriter, r *http.Request, typed stri
 		f.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
-	v := f.layout.view(lang, rest)
+	v := &joinData{view: f.layout.view(lang, rest)}
 	v.PublicURL = strings.TrimSuffix(f.layout.rootURL(r), "/")
 	v.Join = &joinView{
 		Title: v.Say("room.enter"), About: v.Say("room.lede"), Problem: sayProblem(v, problem, args...),
@@ -110,14 +112,14 @@ func (f *joinForms) serveJoin(w http.ResponseWriter, r *http.Request, typed stri
 // serveKeyForm serves the form that asks for the presenter's key. The problem is the key of
 // an error message, or "" for none.
 func (f *joinForms) serveKeyForm(v *roomRequest, status int, problem string) {
-	page := f.layout.view(v.lang, "room/"+string(v.code)+"/drive")
+	page := &joinData{view: f.layout.view(v.lang, "room/"+string(v.code)+"/drive")}
 	page.Join = &joinView{Title: page.Say("room.claim"), About: page.Say("room.claim.about"), Problem: sayProblem(page, problem), Action: "claim", Code: string(v.code)}
 	f.write(v.w, page, status)
 }
 
 // serveTokenForm asks for the instructor token, keeping the other fields of the request.
 func (f *joinForms) serveTokenForm(w http.ResponseWriter, r *http.Request, err error) {
-	v := f.layout.view(langOf(r), "room/open")
+	v := &joinData{view: f.layout.view(langOf(r), "room/open")}
 	v.Join = &joinView{Title: v.Say("room.open"), About: v.Say("room.open.about"), Action: "open", AsksToken: true}
 	status := http.StatusForbidden
 	if errors.Is(err, rooms.ErrTooOften) {
@@ -145,20 +147,20 @@ func (f *joinForms) serveReconnecting(v *roomRequest) {
 		f.errors.serve(v.w, v.r, http.StatusNotFound)
 		return
 	}
-	page := f.layout.view(v.lang, rest)
+	page := &joinData{view: f.layout.view(v.lang, rest)}
 	page.Join = &joinView{
 		Title: page.Say("room.unavailable.title", "code", v.code.Shown()), About: page.Say("room.unavailable.retry"), Waiting: true,
 	}
 	f.write(v.w, page, http.StatusServiceUnavailable)
 }
 
-func (f *joinForms) write(w http.ResponseWriter, v *view, status int) {
+func (f *joinForms) write(w http.ResponseWriter, v *joinData, status int) {
 	v.Title, v.Main = v.Join.Title+" · Lockstep", "room"
-	serveUncached(w, f.template, v, status)
+	joinTemplate.serveUncached(w, v, status)
 }
 
 // sayProblem translates the error message of a form. It returns "" if key is empty.
-func sayProblem(v *view, key string, args ...string) string {
+func sayProblem(v *joinData, key string, args ...string) string {
 	if key == "" {
 		return ""
 	}

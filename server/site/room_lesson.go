@@ -19,7 +19,7 @@ type roomLesson struct {
 
 // addLesson adds the introductions of a lesson's questions to the page of a
 // room that presents it.
-func (c *roomContent) addLesson(v *roomRequest, page *view) {
+func (c *roomContent) addLesson(v *roomRequest, page *roomData) {
 	l, ok := c.course.Lesson(v.lang, v.lesson())
 	if !ok || l.IsRounds {
 		return

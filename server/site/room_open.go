@@ -29,11 +29,10 @@ type roomOpener struct {
 	log     *slog.Logger
 }
 
-func (o *roomOpener) register(mux *http.ServeMux) error {
+func (o *roomOpener) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("POST /"+lang+"/room/open", o.open)
 	}
-	return nil
 }
 
 // open creates a room and redirects to its presenter's page.

@@ -19,7 +19,7 @@ const (
 
 // completeOutline adds what only the owner's pages need: the polls, the demos, the figures as they
 // are printed, and the steps of all these.
-func (b *roomViewBuilder) completeOutline(v *roomRequest, page *view) {
+func (b *roomViewBuilder) completeOutline(v *roomRequest, page *roomData) {
 	x := page.Room
 	for i, s := range x.Slides {
 		if s.Kind == deck.Figure && v.demo == nil {

@@ -2,7 +2,6 @@ package site
 
 import (
 	"errors"
-	"html/template"
 	"log/slog"
 	"net/http"
 	"net/netip"
@@ -33,14 +32,9 @@ type roomPages struct {
 	layout   *pageLayout
 	errors   *errorPages
 	log      *slog.Logger
-
-	template *template.Template // set by register
 }
 
-func (rp *roomPages) register(mux *http.ServeMux) (err error) {
-	if rp.template, err = parseTemplates("play.html", "challenge.html", "live.html", "room.html", "lecture.html"); err != nil {
-		return err
-	}
+func (rp *roomPages) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		at := "/" + lang + "/room/{code}"
 		mux.HandleFunc("GET "+at, rp.loader.withRoom(rp.serveViewer))
@@ -48,7 +42,6 @@ func (rp *roomPages) register(mux *http.ServeMux) (err error) {
 		mux.HandleFunc("GET "+at+"/drive", rp.loader.withRoom(rp.servePresenter))
 		mux.HandleFunc("GET "+at+"/outline", rp.loader.withRoom(rp.serveOutline))
 	}
-	return nil
 }
 
 // serveViewer serves the audience's page, which is the same for every viewer of a room.
@@ -85,7 +78,7 @@ func (rp *roomPages) serveShared(v *roomRequest, role string) {
 		if err != nil {
 			return nil, err
 		}
-		return renderPage(rp.template, result)
+		return roomTemplate.render(result)
 	})
 	if err != nil {
 		rp.serveError(v, err)
@@ -118,10 +111,10 @@ func (rp *roomPages) serveOwnerPage(v *roomRequest, role string) {
 	if role == "drive" {
 		rp.addPresenterControls(v, result)
 	}
-	serveUncached(v.w, rp.template, result, http.StatusOK)
+	roomTemplate.serveUncached(v.w, result, http.StatusOK)
 }
 
-func (rp *roomPages) addOutline(v *roomRequest, page *view) {
+func (rp *roomPages) addOutline(v *roomRequest, page *roomData) {
 	page.Room.Owner = true
 	if rp.demos != nil {
 		page.Room.Demos = rp.demos.menu(v)
@@ -147,7 +140,7 @@ func (rp *roomPages) serveOutline(v *roomRequest) {
 	rp.views.content.addSlides(v, page)
 	rp.addOutline(v, page)
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	if err := rp.template.ExecuteTemplate(v.w, "other-lesson", page); err != nil && v.r.Context().Err() == nil {
+	if err := roomTemplate.execute(v.w, "other-lesson", page); err != nil && v.r.Context().Err() == nil {
 		rp.log.Error("site: cannot render outline", "lesson", slug, "err", err)
 	}
 }

@@ -77,7 +77,7 @@ const (
 )
 
 // addSlides adds the slides of the topic v.topic to a room's page.
-func (c *roomContent) addSlides(v *roomRequest, page *view) {
+func (c *roomContent) addSlides(v *roomRequest, page *roomData) {
 	x := page.Room
 	x.Topic, x.Slug, x.Slide = v.topic, v.lesson(), v.slide
 	x.Slides, x.Changed = c.slides(v, page.Root)

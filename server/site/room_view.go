@@ -3,10 +3,30 @@ package site
 import (
 	"html/template"
 
+	"lockstep/server/internal/classroom/classes"
 	"lockstep/server/internal/course/lecture"
 	"lockstep/server/internal/livepage"
 	"lockstep/server/room"
 )
+
+// roomData is the data for a room's pages.
+type roomData struct {
+	*stageData
+	Room *roomView
+}
+
+var roomTemplate = newPageTemplate[*roomData](withStage("live-frame", "live.html", "room.html", "room-frame.html", "invitation.html", "lecture.html")...)
+
+// Detailed overrides the stage's rule: only the presenter of a plain scenario starts with the toolbars.
+func (v *roomData) Detailed() bool {
+	return v.Room.Role == "drive" && v.Room.Guide == nil && v.Stage.Shop == "" && v.Stage.Challenge == nil
+}
+
+// HasTapHint overrides the stage's rule: only the owner is invited to tap.
+func (v *roomData) HasTapHint() bool { return v.Room.Owner }
+
+// MaxNickname returns the longest nickname with which a viewer can join the room's class.
+func (*roomData) MaxNickname() int { return classes.MaxNickname }
 
 // roomView is the data for room.html.
 type roomView struct {
@@ -24,8 +44,8 @@ type roomView struct {
 	Scenes  []roomScene
 	Run     string // relative URL of the presenter's branches; append a scene index
 
-	RoundScenes []int   // the topic's other scenes that play rounds, and so need their own page
-	Templates   []*view // the scenes, for switching without a request
+	RoundScenes []int       // the topic's other scenes that play rounds, and so need their own page
+	Templates   []*roomData // the scenes, for switching without a request
 
 	Topic      int         // index of the first scene of the lesson or scenario that the room presents
 	Slides     []roomSlide // of that topic

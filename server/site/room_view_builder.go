@@ -26,7 +26,7 @@ type roomViewBuilder struct {
 
 // build returns the public part of a room page: the current scene, and a template for
 // each scene that the page may switch to.
-func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host string) (*view, error) {
+func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host string) (*roomData, error) {
 	page, err := b.buildScene(ctx, v, role)
 	if err != nil {
 		return nil, err
@@ -62,6 +62,8 @@ func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host 
 		return nil, err // do not cache a page with missing templates
 	}
 	b.content.addSlides(v, page)
+	// A viewer can ask while they explore and no poll is open, because Ask would reveal its answer.
+	page.HasAsk, page.AskPlace = role == "view" && x.Live == nil, x.Slug
 	for i, s := range x.Slides {
 		x.Slides[i].Body = completeAddresses(s.Body, displayURL(host))
 	}
@@ -73,7 +75,7 @@ func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host 
 }
 
 // buildScene returns the parts of a room page that depend on the scene v.index.
-func (b *roomViewBuilder) buildScene(ctx context.Context, v *roomRequest, role string) (*view, error) {
+func (b *roomViewBuilder) buildScene(ctx context.Context, v *roomRequest, role string) (*roomData, error) {
 	rest := "room/" + string(v.code)
 	if role != "view" {
 		rest += "/" + role
@@ -92,10 +94,13 @@ func (b *roomViewBuilder) buildScene(ctx context.Context, v *roomRequest, role s
 		spec.lesson, spec.challenge = b.content.challengeIn(v.lang, v.scene())
 	}
 	spec.inTalk = isPlacedRound(v.scene())
-	page, err := b.stage.build(ctx, v.lang, spec, rest)
+	stage, err := b.stage.build(ctx, v.lang, spec, rest)
 	if err != nil {
 		return nil, err
 	}
+	page := &roomData{stageData: stage}
+	page.InRoom, page.HidesJoinLink, page.LoadsProgress = true, true, true
+	page.WatchVersion = "" // a reload would interrupt the talk
 	if heading := b.content.roundHeading(v, v.scene()); heading != "" && spec.challenge != nil {
 		for _, p := range page.Stage.Challenge.Puzzles {
 			p.Round = heading
@@ -123,7 +128,7 @@ func (b *roomViewBuilder) buildScene(ctx context.Context, v *roomRequest, role s
 }
 
 // showDemo makes a room page show a running system and its prediction in place of the scene.
-func showDemo(page *view, demo *room.Demo) {
+func showDemo(page *roomData, demo *room.Demo) {
 	title := page.Say("livepage.title." + demo.Kind)
 	page.Room.Live, page.Room.Notice, page.Stage.Title = demo, "", title
 	page.Title, page.Description = title+" · Lockstep", ""

@@ -27,14 +27,12 @@ type roundsPages struct {
 	cache  *pageCache
 	layout *pageLayout
 	errors *errorPages
-
-	template *template.Template // set by register
 }
 
-func (rp *roundsPages) register(mux *http.ServeMux) (err error) {
-	if rp.template, err = parseTemplates("rounds.html", "challenge.html"); err != nil {
-		return err
-	}
+// The ending's page has no stage, but shares its markup with a room's.
+var endingTemplate = newPageTemplate[*stageData]("rounds.html", "challenge.html")
+
+func (rp *roundsPages) register(mux *http.ServeMux) {
 	mux.HandleFunc("GET /rounds", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Vary", "Accept-Language")
 		lang := preferredLang(r)
@@ -46,7 +44,6 @@ func (rp *roundsPages) register(mux *http.ServeMux) (err error) {
 		mux.Handle("GET /"+lang+"/rounds/{$}", movedTo("../rounds"))
 		mux.HandleFunc("GET /"+lang+"/rounds/{slug}", rp.serveEnding)
 	}
-	return nil
 }
 
 // enter redirects to the first round. Only the browser knows the reader's progress, so that page
@@ -69,10 +66,11 @@ func (rp *roundsPages) serveEnding(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	p, err := rp.cache.get(r.Context(), lang+"/rounds/"+l.Slug, func() (_ *page, err error) {
-		v := rp.layout.view(lang, "rounds/"+l.Slug)
+		v := &stageData{view: rp.layout.view(lang, "rounds/"+l.Slug)}
 		v.Main, v.Title, v.Description = "ending", l.Title+" · Lockstep", l.Lede
-		v.Rounds = entryOf(game.Challenges())
-		if v.Ending, err = rp.stage.endingView(r.Context(), v, game); err != nil {
+		v.Rounds, v.LoadsProgress = entryOf(game.Challenges()), true
+		v.setPreview(".table", "/table/"+l.Slug)
+		if v.Ending, err = rp.stage.endingView(r.Context(), v.view, game); err != nil {
 			return nil, err
 		}
 		for _, puzzle := range game.Puzzles(rp.course, lang) {
@@ -81,7 +79,7 @@ func (rp *roundsPages) serveEnding(w http.ResponseWriter, r *http.Request) {
 				*text = template.HTML(strings.ReplaceAll(string(*text), href+`"`, href+`?puzzle"`))
 			}
 		}
-		return renderPage(rp.template, v)
+		return endingTemplate.render(v)
 	})
 	switch {
 	case err == nil:

@@ -36,18 +36,21 @@ type runPages struct {
 	checks   *exploreapi.Handler // nil if the server checks no locks
 	layout   *pageLayout
 	errors   *errorPages
-
-	template *template.Template // set by register
 }
 
-func (rp *runPages) register(mux *http.ServeMux) (err error) {
-	if rp.template, err = parseTemplates("run.html"); err != nil {
-		return err
-	}
+// runData is the data for a run's page and its embedded player.
+type runData struct {
+	*view
+	Run *runView
+}
+
+var runTemplate = newPageTemplate[*runData]("run.html")
+
+func (rp *runPages) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("GET /"+lang+"/run/{link}", rp.serveRun)
 	}
-	return rp.registerEmbeds(mux)
+	rp.registerEmbeds(mux)
 }
 
 // runView is the data for run.html and embed.html.
@@ -103,18 +106,18 @@ func (rp *runPages) render(ctx context.Context, lang, link, remoteAddr string) (
 		return nil, err
 	}
 	r = rp.library.Pin(r)
-	v := rp.layout.view(lang, "run/"+link)
+	v := &runData{view: rp.layout.view(lang, "run/"+link)}
 	shown := &lesson.Scene{ID: "scene-1", Run: *r, Link: rp.library.Link(r), Title: v.Say("site.run.kind"), Lang: lang, Beside: true, Detail: scene.DetailKeys}
 	played, err := rp.runs.Trace(ctx, shown.Link)
 	if err != nil {
 		return nil, err
 	}
 	shown.Start = keyMoment(played.Events)
-	findings := rp.findingsOf(ctx, v, remoteAddr, r)
+	findings := rp.findingsOf(ctx, v.view, remoteAddr, r)
 	if len(findings) > 0 {
 		shown.Start = findings[0].At
 	}
-	if v.Run, err = rp.view(v, shown, played.Events); err != nil {
+	if v.Run, err = rp.view(v.view, shown, played.Events); err != nil {
 		return nil, err
 	}
 	v.Run.Findings = findings
@@ -126,8 +129,8 @@ func (rp *runPages) render(ctx context.Context, lang, link, remoteAddr string) (
 		}
 	}
 	v.Title, v.Description, v.Main = v.Run.Title+" · Lockstep", v.Run.Summary, "run"
-	v.Viewer = rp.layout.viewerIn(lang)
-	return renderPage(rp.template, v)
+	v.Viewer, v.HasAsk = rp.layout.viewerIn(lang), true
+	return runTemplate.render(v)
 }
 
 func (rp *runPages) view(v *view, shown *lesson.Scene, events []trace.Event) (*runView, error) {

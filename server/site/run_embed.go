@@ -3,7 +3,6 @@ package site
 import (
 	"context"
 	"errors"
-	"html/template"
 	"net/http"
 
 	"lockstep/server/lesson"
@@ -13,23 +12,20 @@ import (
 	"lockstep/web/tree"
 )
 
+var embedTemplate = newPageTemplate[*runData]("embed.html")
+
 // registerEmbeds serves a compact player for iframes. The last path segment is the
 // fragment of a playground link, which selects the run and the time.
-func (rp *runPages) registerEmbeds(mux *http.ServeMux) error {
-	t, err := parseTemplates("embed.html")
-	if err != nil {
-		return err
-	}
+func (rp *runPages) registerEmbeds(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("GET /"+lang+"/embed/{fragment}", func(w http.ResponseWriter, r *http.Request) {
-			p, err := rp.renderEmbed(r.Context(), t, lang, r.PathValue("fragment"))
+			p, err := rp.renderEmbed(r.Context(), lang, r.PathValue("fragment"))
 			rp.servePage(w, r, p, err)
 		})
 	}
-	return nil
 }
 
-func (rp *runPages) renderEmbed(ctx context.Context, t *template.Template, lang, fragment string) (*page, error) {
+func (rp *runPages) renderEmbed(ctx context.Context, lang, fragment string) (*page, error) {
 	branches, position, err := tree.Parse(fragment)
 	if errors.Is(err, tree.ErrVersion) {
 		return nil, run.ErrVersion
@@ -51,8 +47,9 @@ func (rp *runPages) renderEmbed(ctx context.Context, t *template.Template, lang,
 	if err != nil {
 		return nil, err
 	}
-	v := rp.layout.view(lang, "embed/")
+	v := &runData{view: rp.layout.view(lang, "embed/")}
+	v.Embedded = true
 	v.Title, v.Main, v.Viewer = shown.Title+" · Lockstep", "embed", rp.layout.viewerIn(lang)
 	v.Run = &runView{Title: shown.Title, Figure: figure, Notice: upgradeNotice(rp.library, v.phrases, r)}
-	return renderPage(t, v)
+	return embedTemplate.render(v)
 }

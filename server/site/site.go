@@ -99,17 +99,12 @@ type Site struct {
 // New registers all routes. Pages are rendered on their first request.
 func New(c Config) (*Site, error) {
 	layout := newPageLayout(&c)
-	layout.common.losesData = c.fallBackToMemory()
-	errors, err := newErrorPages(layout, c.Log)
-	if err != nil {
-		return nil, err
-	}
+	layout.losesData = c.fallBackToMemory()
+	errors := &errorPages{layout, c.Log}
 	mux := http.NewServeMux()
 	proxy := &proxyAdvice{layout: layout, log: c.Log}
 	for _, f := range append(newFeatures(&c, layout, errors), proxy) {
-		if err := f.register(mux); err != nil {
-			return nil, err
-		}
+		f.register(mux)
 	}
 	registerExternal(mux, &c)
 	return &Site{mux: mux, errors: errors, proxy: proxy, frameAncestors: c.FrameAncestors}, nil

@@ -34,7 +34,7 @@ type sitemapURL struct {
 	Location string `xml:"loc"`
 }
 
-func (s *sitemap) register(mux *http.ServeMux) error {
+func (s *sitemap) register(mux *http.ServeMux) {
 	load := sync.OnceValues(s.paths) // without the origin, because clients choose the Host header
 	mux.HandleFunc("GET /sitemap.xml", func(w http.ResponseWriter, r *http.Request) {
 		paths, err := load()
@@ -57,7 +57,6 @@ func (s *sitemap) register(mux *http.ServeMux) error {
 		w.Header().Set("Cache-Control", "no-cache")
 		io.WriteString(w, "User-agent: *\nDisallow:\n\nSitemap: "+s.layout.rootURL(r)+"sitemap.xml\n")
 	})
-	return nil
 }
 
 // paths returns the escaped addresses below the server's root.

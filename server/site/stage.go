@@ -33,6 +33,9 @@ type stageBuilder struct {
 	layout  *pageLayout
 	knobs   knobCache
 	endings sync.Map // []resultStory by LANG/SLUG
+
+	scenarios       int // in the playground
+	embedRestricted bool
 }
 
 // stageSpec selects what a stage shows: a scenario, or a challenge based on one.
@@ -64,9 +67,9 @@ func (spec *stageSpec) path() string {
 	return "play/" + spec.scenario.ID
 }
 
-// build returns the view of a page with a stage. The rest argument is the page's path
+// build returns the data of a page with a stage. The rest argument is the page's path
 // relative to the language root.
-func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, rest string) (*view, error) {
+func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, rest string) (*stageData, error) {
 	definition := spec.scenario
 	shown := &lesson.Scene{ID: "stage", Run: spec.run, Link: b.library.Link(&spec.run), Title: definition.Title(lang), Lang: lang}
 	played, err := b.runs.Trace(ctx, shown.Link)
@@ -77,7 +80,8 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	if err != nil {
 		return nil, err
 	}
-	v := b.layout.view(lang, rest)
+	v := &stageData{view: b.layout.view(lang, rest), Worlds: strconv.Itoa(b.scenarios), EmbedRestricted: b.embedRestricted}
+	v.HasAsk, v.CompactHeader, v.KeepsFragment = true, true, true
 	var challenge *challengeView
 	if spec.challenge == nil {
 		shown.Start = keyMoment(played.Events)
@@ -134,7 +138,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 		if setup, err := lockpanel.Configure(b.library, spec.run, nil); err != nil {
 			return nil, err
 		} else if fields := setup.Fields(v.phrases); len(fields) > 0 {
-			x.Panel = &panelView{fields, v, b.course, spec.query}
+			x.Panel = &panelView{fields, v.view, b.course, spec.query}
 		}
 		x.addLab(played.Events)
 	}

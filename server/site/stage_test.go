@@ -112,7 +112,7 @@ func TestStageEventList(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, row := range []struct{ steps, listed int }{{1, 1}, {board.ListedSteps, board.ListedSteps}, {board.ListedSteps + 3, board.ListedSteps}} {
-		x := &stageView{view: v}
+		x := &stageView{view: &stageData{view: v}}
 		steps := stepsOf(played.Events)
 		x.listEvents(played.Events, steps[row.steps-1].End)
 		last := x.Events[len(x.Events)-1]

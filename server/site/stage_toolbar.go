@@ -57,4 +57,4 @@ func (x *stageView) Tool(do string) toolButton {
 
 // SharesBesideResult reports whether Share is always on screen. Elsewhere it is among the tools,
 // because a challenge, a room and the editor need the space for their own buttons.
-func (x *stageView) SharesBesideResult() bool { return x.Lab != nil && x.view.Room == nil }
+func (x *stageView) SharesBesideResult() bool { return x.Lab != nil && !x.view.InRoom }

@@ -46,7 +46,7 @@ type stageView struct {
 	Traffic   bool // the run has request traffic
 	Charted   bool // that traffic is too heavy to animate
 
-	view *view
+	view *stageData
 }
 
 // verdictView shows the outcome of a run. The Go field is the label of the button that jumps
@@ -127,7 +127,7 @@ type tab struct{ Name, Text, Key string }
 func (x *stageView) Tabs() []tab {
 	var tabs []tab
 	for i, name := range board.Tabs {
-		if name == "code" && (x.NoCode || x.view.Editor != nil) {
+		if name == "code" && (x.NoCode || x.view.InEditor) {
 			continue // the editor already shows the code
 		}
 		tabs = append(tabs, tab{name, x.view.Say("play.tab." + name), strconv.Itoa(i + 1)})
@@ -172,13 +172,4 @@ func (x *stageView) Keys() []shortcut {
 		{[]string{say("stage.key.keys")}, say("stage.legend.keys")},
 		{[]string{say("stage.key.escape")}, say("stage.legend.escape")},
 	})
-}
-
-// Detailed reports whether the stage opens with its toolbars, and not in the fitted frame.
-// The page's scripts keep that up to date.
-func (v *view) Detailed() bool {
-	if v.Room != nil {
-		return v.Room.Role == "drive" && v.Room.Guide == nil && v.Stage.Shop == "" && v.Stage.Challenge == nil
-	}
-	return v.Editor != nil || !v.Stage.Simple
 }

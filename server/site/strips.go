@@ -58,14 +58,13 @@ func newBorrower(ctx context.Context, library *scenario.Library, runs Runs) func
 	}
 }
 
-func (a *stripsAPI) register(mux *http.ServeMux) error {
+func (a *stripsAPI) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("GET /"+lang+"/strips/{slug}/{id}/{card}/{layout}", a.serveSheet)
 		mux.HandleFunc("GET /"+lang+"/strips/{slug}/{layout}", a.serveTable)
 		mux.HandleFunc("GET /"+lang+"/rounds/{slug}/table.svg", a.serveTableFile)
 		mux.HandleFunc("GET /"+lang+"/rounds/{slug}/marks.svg", a.serveMarksFile)
 	}
-	return nil
 }
 
 // sheet returns the sheet that a request names, or nil. Its card is "start", the index of a card, or

@@ -1,7 +1,6 @@
 package site
 
 import (
-	"html/template"
 	"net/http"
 	"time"
 
@@ -27,8 +26,6 @@ type teachPage struct {
 	csrf    *http.CrossOriginProtection
 	layout  *pageLayout
 	errors  *errorPages
-
-	template *template.Template // set by register
 }
 
 // teachView is the data for teach.html.
@@ -71,10 +68,15 @@ type networkView struct {
 // Short returns a URL as the projector shows it.
 func (*networkView) Short(url string) string { return displayURL(url) }
 
-func (p *teachPage) register(mux *http.ServeMux) (err error) {
-	if p.template, err = parseTemplates("teach.html"); err != nil {
-		return err
-	}
+// teachData is the data for the list of talks.
+type teachData struct {
+	*view
+	Teach *teachView
+}
+
+var teachTemplate = newPageTemplate[*teachData]("teach.html")
+
+func (p *teachPage) register(mux *http.ServeMux) {
 	mux.HandleFunc("GET /teach", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Vary", "Accept-Language")
 		redirect(w, r, preferredLang(r)+"/teach", http.StatusFound)
@@ -85,7 +87,6 @@ func (p *teachPage) register(mux *http.ServeMux) (err error) {
 			mux.HandleFunc("POST /"+lang+"/teach", p.serveForm)
 		}
 	}
-	return nil
 }
 
 func (p *teachPage) serve(w http.ResponseWriter, r *http.Request) {
@@ -107,8 +108,8 @@ func (p *teachPage) serve(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	v := p.layout.view(lang, "teach")
-	v.Main, v.Teach, v.Title = "teach", x, v.Say("site.teach")+" · Lockstep"
-	serveUncached(w, p.template, v, http.StatusOK)
+	v.Main, v.WarnsUnsaved, v.Title = "teach", p.layout.losesData, v.Say("site.teach")+" · Lockstep"
+	teachTemplate.serveUncached(w, &teachData{v, x}, http.StatusOK)
 }
 
 func (p *teachPage) isInstructor(r *http.Request) bool {

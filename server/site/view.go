@@ -8,57 +8,51 @@ import (
 	"lockstep/web/phrase"
 )
 
-// view is the data for layout.html and the page template within it.
+// view is the data for layout.html and the "Ask" panel. Each page's own type embeds it.
 type view struct {
 	Lang         string
 	Title        string
-	WatchVersion string
 	Description  string
 	Root         string        // relative URL of the server's root
 	Canonical    string        // the page's path from the server's root; empty for an error page
 	Languages    []translation // the same page in each language
 	Translations []translation // the languages in which the content is translated
-	Main         string        // id of the main element
-	Course       []lessonEntry
+	Main         string        // id of the main element, for the skip link and the menu
+	Preview      *linkPreview  // nil for none
+
+	// A page chooses its header, panels and scripts.
+	Embedded      bool // it has no header, and its links open in a new tab
+	CompactHeader bool
+	HidesJoinLink bool
+	KeepsFragment bool // the language links keep the address's fragment
+	WarnsUnsaved  bool // it creates data that the server cannot save
+	HasAsk        bool
+	AskPlace      string // the lesson that it belongs to, as SLUG or SLUG/BLOCK
+	LoadsProgress bool
+	ChecksProxy   bool   // a page with the player always does
+	WatchVersion  string // see Config.WatchVersion
+
 	Viewer       *viewerData // nil if the page does not load the player
+	TextFirst    bool        // the player loads at low priority
+	MayRedirect  bool        // page.js may leave the page, so the player is not preloaded
+	FirstRequest string      // the frame that requests a run while the player loads, in base64
 
-	Lesson       *lesson.Lesson
-	Untranslated bool   // the lesson is shown in another language
-	Status       int    // HTTP status of an error page
-	Detail       string // the error's cause, if known
-	Matrix       *matrixView
-	Run          *runView
-	Libraries    *librariesView
-	Playground   *playgroundView
-	Glossary     *glossaryView
-	Stage        *stageView
-	Ending       *endingView
-	Editor       *editorView
-	Progress     *progressView
-	Record       coursePart // the part that a completion record covers
-	Score        *scoreView // set in the last lesson of a part
-	Room         *roomView  // set on the pages of a room
-	Join         *joinView
-	Teach        *teachView
-	Class        *classView
-	Classes      bool // this server has classes
-	HasRooms     bool // this server has rooms
-	Programs     bool // this server runs learners' programs
+	// These fields describe the server and its course.
+	Classes       bool
+	HasRooms      bool
+	Programs      bool // it runs learners' programs
+	HasCheatSheet bool
+	HasShipPage   bool
+	Rounds        *roundsEntry // nil without rounds
+	Model         *model.Tutor // nil if no language model is configured
+	PublicURL     string       // the server's root without a trailing slash, if known
 
-	Home            *homeSceneView
-	Rounds          *roundsEntry // nil without rounds
-	Model           *model.Tutor // nil if no language model is configured
-	PublicURL       string       // the server's root without a trailing slash, if known
-	HasCheatSheet   bool
-	HasShipPage     bool
-	EmbedRestricted bool // not every site may frame this server's pages
-	losesData       bool // the server cannot write to its data folder, and works from memory
-
-	course        *lesson.Course
-	phrases       phrase.Catalog
-	assets        Assets
-	scenarioCount int // number of scenarios in the playground
+	course  *lesson.Course
+	phrases phrase.Catalog
+	assets  Assets
 }
+
+func (v *view) base() *view { return v }
 
 // translation links to the page in one language.
 type translation struct {
@@ -91,9 +85,4 @@ func (v *view) translationsOf(l *lesson.Lesson) (list []translation) {
 		}
 	}
 	return list
-}
-
-// WarnsUnsaved reports whether the page opens a room, a class or sync that the server cannot save.
-func (v *view) WarnsUnsaved() bool {
-	return v.losesData && (v.Main == "class" || v.Main == "teach" || v.Main == "progress" || (v.Room != nil && v.Room.Role == "drive"))
 }

@@ -32,21 +32,13 @@ func newViewers(phrases map[string]phrase.Catalog) viewers {
 	return all
 }
 
-func (all viewers) register(mux *http.ServeMux) error {
+func (all viewers) register(mux *http.ServeMux) {
 	for _, v := range all {
 		mux.HandleFunc("GET /"+v.Phrases, v.script.serve)
 	}
-	return nil
 }
 
-// MayRedirect reports whether page.js may leave the page for a round. It then must not preload the viewer.
-func (v *view) MayRedirect() bool { return v.Rounds != nil && v.Canonical == v.Lang+"/play" }
-
-// FirstRequest returns the frame with which a page requests its stage's run while the viewer loads, in
-// base64. It returns "" if there is no stage, or if a room or the editor chooses its run.
-func (v *view) FirstRequest() string {
-	if v.Stage == nil || v.Room != nil || v.Editor != nil {
-		return ""
-	}
-	return base64.StdEncoding.EncodeToString(wire.AppendAsk(nil, wire.Ask{Run: v.Stage.Link, Until: trace.Time(1) << 60}))
+// firstRequest returns the FirstRequest of a page that opens with the run at link.
+func firstRequest(link string) string {
+	return base64.StdEncoding.EncodeToString(wire.AppendAsk(nil, wire.Ask{Run: link, Until: trace.Time(1) << 60}))
 }

@@ -1,0 +1,63 @@
+package site
+
+import (
+	"errors"
+	"html/template"
+	"io/fs"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/jba/templatecheck"
+
+	"lockstep/web/templates"
+)
+
+// checkTemplates checks the templates that a handler executes, and all that those call.
+func checkTemplates(page *template.Template, data pageData) error {
+	// The library skips the arguments of these built-in functions, but checks those of any other.
+	ordinary := func(...any) any { return nil }
+	page.Funcs(template.FuncMap{"and": ordinary, "or": ordinary, "not": ordinary})
+	err := templatecheck.CheckHTML(page.Lookup("layout"), data)
+	if outline := page.Lookup("other-lesson"); outline != nil {
+		err = errors.Join(err, templatecheck.CheckHTML(outline, data))
+	}
+	return err
+}
+
+func TestTemplatesMatchTheirData(t *testing.T) {
+	for _, source := range pageSources {
+		if err := checkTemplates(template.Must(source.parse()), source.data); err != nil {
+			t.Errorf("%T: %v", source.data, err)
+		}
+	}
+}
+
+func TestTemplatesAllBelongToAPage(t *testing.T) {
+	files, err := fs.Glob(templates.FS, "*.html")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range files {
+		if !slices.ContainsFunc(pageSources, func(s pageSource) bool { return slices.Contains(s.names, file) }) {
+			t.Errorf("%s is not checked: name it in a package-level call of newPageTemplate", file)
+		}
+	}
+}
+
+// The layout needs nothing but a view, and a misspelled field fails even in a branch that never runs.
+func TestTemplatesWithAMisspelledField(t *testing.T) {
+	for _, action := range []string{"{{.Title}}", "{{and .Lang .Title}}", "{{or .Lang .Title}}", "{{and .Lang (not .Preview.Title)}}"} {
+		check := func(action string) error {
+			page := template.Must(pageSource{names: sharedTemplates}.parse())
+			return checkTemplates(template.Must(page.Parse(`{{define "main"}}{{if false}}`+action+`{{end}}{{end}}`)), &view{})
+		}
+		if err := check(action); err != nil {
+			t.Errorf("%s: %v", action, err)
+		}
+		misspelled := strings.ReplaceAll(action, "Title", "Titel")
+		if err := check(misspelled); err == nil || !strings.Contains(err.Error(), "Titel") {
+			t.Errorf("%s: got %v, want an error that names the field", misspelled, err)
+		}
+	}
+}
