@@ -23,6 +23,7 @@ func unawaitedCalls(source string) []call {
 	type bracket struct {
 		start     int
 		arguments bool
+		array     bool
 	}
 	var plain, chained []call
 	var open []bracket
@@ -31,7 +32,7 @@ func unawaitedCalls(source string) []call {
 	for i, t := range tokens {
 		switch {
 		case t.Nesting() > 0:
-			b := bracket{start, t.Text == "(" && start != none}
+			b := bracket{start, t.Text == "(" && start != none, t.Text == "[" && start == none}
 			if start == none {
 				b.start = i
 			}
@@ -46,6 +47,7 @@ func unawaitedCalls(source string) []call {
 			case !b.arguments || next.Text == "{": // a group, or a function's parameters
 			case c.chained:
 				chained = append(chained, c)
+			case len(open) > 0 && open[len(open)-1].array: // an await would defeat Promise.all or Promise.race
 			case !tokens.Match(start-1, "await"):
 				plain = append(plain, c)
 			}
