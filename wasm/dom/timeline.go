@@ -34,7 +34,7 @@ type chartKey struct {
 	steps  int
 	frame  string
 	detail scene.Detail
-	blame  string // the line and the time that a failed check names, or ""
+	blame  string // the line (0 for none) and the time that a failed check names, or ""
 }
 
 // chartOf returns the chart of the run in p, which may be nil.
@@ -46,6 +46,7 @@ func (f *figure) chartOf(c *cachedChart, p *player.Player, encoded string) *time
 	if key := (chartKey{p, p.Steps(), encoded, o.Detail, data(f.root, "blame")}); key != c.key {
 		events, frame := timechart.Events(p), timechart.ParseFrame(encoded)
 		frame.Local = o.Detail == scene.DetailMutex
+		frame.Failed = key.blame != ""
 		frame.Pile = depiction.Choose(events[0], string(o.Detail)).Pile
 		c.key, c.chart = key, timechart.New(events, o.Words, frame)
 		if line, at, ok := strings.Cut(key.blame, " "); ok {
@@ -60,7 +61,7 @@ func (f *figure) chartOf(c *cachedChart, p *player.Player, encoded string) *time
 func (f *figure) updateTimeline(s *trace.State) *timechart.View {
 	t, p, detail := &f.timeline, f.controller.Player(), f.topology.options.Detail
 	requested := detail.Simple() && f.root.Call("hasAttribute", "data-lanes").Bool()
-	if b := f.stageView; requested && b != nil && b.aside.story != nil {
+	if b := f.stageView; requested && b != nil && b.aside.story != nil && data(f.root, "blame") == "" {
 		return t.keep(timechart.View{Story: b.aside.story, Lanes: true, Whole: b.aside.whole})
 	}
 	if t.off || (shop.In(s) && !requested && f.stageView != nil) { // reading a long run would delay each tap

@@ -77,7 +77,7 @@ interface ScriptState {
   hasStrips?: "";
   nextSide?: string; // the caption of the side of the strip's edge that a clicker shows next
   sheet?: "before" | "moved" | "picked"; // the strips show another run than the viewer
-  blame?: string; // the line and time of the command that failed a check
+  blame?: string; // the line (0 for none) and time at which a check failed
   query?: string; // the fields that describe the shown run, if they do; "" while the panel is finding out
   exploreFaults?: string;
   exploreGoal?: string;

@@ -365,7 +365,7 @@ func (c *Chart) last() *trace.Event { return c.events[len(c.events)-1] }
 // onlyOverlaps reports whether the run is complete, and its clients have overlapped without harm.
 // The resource has not had to reject a write either.
 func (c *Chart) onlyOverlaps() bool {
-	return c.last().Verdict == trace.VerdictGuarded && c.last().Why != trace.EndAsked && !c.rejectsWrite()
+	return c.endsAs(trace.VerdictGuarded) && !c.rejectsWrite()
 }
 
 // rejectsWrite reports whether a resource rejects or ignores a write.
@@ -374,6 +374,9 @@ func (c *Chart) rejectsWrite() bool {
 }
 
 // passed reports whether the run is complete and its verdict is ok.
-func (c *Chart) passed() bool {
-	return c.last().Verdict == trace.VerdictOK && c.last().Why != trace.EndAsked
+func (c *Chart) passed() bool { return c.endsAs(trace.VerdictOK) }
+
+// endsAs reports whether the run is complete and has a verdict, which no failed check overrules.
+func (c *Chart) endsAs(verdict string) bool {
+	return c.last().Verdict == verdict && c.last().Why != trace.EndAsked && !c.frame.Failed
 }

@@ -149,6 +149,22 @@ func TestPicturesShowTheCause(t *testing.T) {
 	}
 }
 
+func TestAFailedCheckIsNotPraised(t *testing.T) {
+	praise := regexp.MustCompile(`✓|harmless|guard-shield`)
+	for _, r := range [][]string{
+		{"first-lock"}, {"numbered-writer"}, {"watchdog-bound"}, {"foreign-release-spared"},
+		{"two-writers", "program_file", "write-through/versioned.mjs"}, {"stampede", "program_file", "cache-stampede/lock.mjs"},
+	} {
+		events := play(r[0], r[1:]...)
+		for _, failed := range []bool{false, true} {
+			chart := timechart.New(events, english(), timechart.Frame{Failed: failed, Pile: r[0] == "stampede"})
+			if found := praise.FindString(picture(&timechart.View{Chart: chart}, end)); (found == "") != failed {
+				t.Errorf("%s, failed %t: found %q", r[0], failed, found)
+			}
+		}
+	}
+}
+
 func TestNotesKeepClearOfMarks(t *testing.T) {
 	for _, name := range []string{"failover", "late-delete", "watchdog-bound", "row-lock-timeout", "delayed-charge", "deploy", "limiter-crash"} {
 		if n := timechart.New(play(name), english(), timechart.Frame{}).NotesOnMarks(); n > 0 {

@@ -20,6 +20,9 @@ type Frame struct {
 	Unit  string   // how a row's value is written, such as ${n}
 	Roles []string // pairs of an id and the name of its row
 
+	// Failed says that the run failed a check, so nothing in it is shown as a success. It is not encoded.
+	Failed bool
+
 	From, To trace.Time
 	Break    trace.Time // where the axis changes its scale; 0 for one scale
 	Moved    string     // the moment that the slider moves, or ""

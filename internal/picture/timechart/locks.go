@@ -319,7 +319,7 @@ func (l *lockLanes) readLeftover(lease *history.Lease, row int) {
 // readSharing labels what a client does to another's lock without changing it: a database grants it
 // again within one pooled session, or a release finds the wrong token.
 func (l *lockLanes) readSharing() {
-	onlyWaits := l.last().Verdict == trace.VerdictStuck && l.last().Why != trace.EndAsked
+	onlyWaits := l.endsAs(trace.VerdictStuck)
 	unharmed := l.passed() || onlyWaits || l.onlyOverlaps()
 	for _, f := range l.h.Effects {
 		from := l.clientRow(f.Who)

@@ -173,7 +173,7 @@ func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) b
 		t := good
 		admitsStale := !c.frame.Local && c.violation(trace.RuleStaleWrite) != nil // without a shared lock, no writer is the rightful one
 		rejectsHolder := (e.Why == trace.WhyStaleNumber || e.Why == trace.WhyAnothers) && c.acquiredLast(e)
-		if c.last().Verdict == trace.VerdictBroken || c.last().Kind != trace.End || admitsStale || rejectsHolder {
+		if c.last().Verdict == trace.VerdictBroken || c.last().Kind != trace.End || admitsStale || rejectsHolder || c.frame.Failed {
 			t = fault
 		}
 		texts := []string{c.say(key, "who", e.Who)}

@@ -62,10 +62,10 @@ export function createChecks({ open, focus, reveal, refresh }) {
     if (run) open(run, graded);
   }
 
-  /** Has the lanes label the command that failed the selected check. */
+  /** Tells the chart that the selected check failed, and at which command. */
   function showBlame() {
     const check = graded.checks?.[selected];
-    const blame = check?.failure?.line ? `${check.failure.line} ${check.run?.at}` : "";
+    const blame = check && !check.passed ? `${check.failure?.line ?? 0} ${check.run?.at}` : "";
     if (blame === (stateOf(stage).blame ?? "")) return;
     stateOf(stage).blame = blame;
     queueMicrotask(() => lockstepViewer.send("resized", stage));
