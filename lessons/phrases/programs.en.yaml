@@ -3,6 +3,7 @@ program.start: "The run begins. {clients} run JavaScript, each in its own proces
 program.start.one: "The run begins. {clients} runs a JavaScript program."
 program.log: "{who} prints: {text}"
 program.failure.exception: "{who}’s program threw an exception at line {line}: {error}."
+program.failure.exit: "{who}’s program called {error} at line {line}."
 program.failure.refused: "Lockstep stopped {who}’s program at line {line}, which it cannot run: {error}."
 program.failure.hang: "{who}’s program hangs at line {line} and never finishes."
 program.failure.no-work: "{who}’s program never did the work. It ended after line {line}."

@@ -3,6 +3,7 @@ program.start: "Larian bermula. {clients} menjalankan JavaScript, setiap satu da
 program.start.one: "Larian bermula. {clients} menjalankan program JavaScript."
 program.log: "{who} mencetak: {text}"
 program.failure.exception: "Program {who} menghasilkan ralat (exception) pada baris {line}: {error}."
+program.failure.exit: "Program {who} memanggil {error} pada baris {line}."
 program.failure.refused: "Lockstep menghentikan program {who} pada baris {line} kerana tidak dapat menjalankannya: {error}."
 program.failure.hang: "Program {who} tergantung pada baris {line} dan tidak tamat."
 program.failure.no-work: "Program {who} tidak pernah melakukan kerja. Ia tamat selepas baris {line}."

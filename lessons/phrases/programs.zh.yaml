@@ -3,6 +3,7 @@ program.start: "运行开始。{clients} 各自在独立进程中运行 JavaScri
 program.start.one: "运行开始。{clients} 运行 JavaScript 程序。"
 program.log: "{who} 输出：{text}"
 program.failure.exception: "{who} 的程序在第 {line} 行抛出异常：{error}。"
+program.failure.exit: "{who} 的程序在第 {line} 行调用了 {error}。"
 program.failure.refused: "Lockstep 无法运行第 {line} 行，因此停止了 {who} 的程序：{error}。"
 program.failure.hang: "{who} 的程序卡在第 {line} 行，一直没有结束。"
 program.failure.no-work: "{who} 的程序没有执行业务逻辑，在第 {line} 行之后就结束了。"

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/analysis/diagnosis"
 	"lockstep/internal/analysis/refusal"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -15,6 +16,8 @@ func Failure(c phrase.Catalog, e *trace.Event) string {
 	kind, text := e.What, ErrorText(e.Detail)
 	if refusal.Ended(e) { // the program threw nothing, and may even have tried to catch it
 		kind, text = "refused", strings.TrimPrefix(text, "Error: ")
+	} else if diagnosis.CalledExit(e) {
+		kind = "exit"
 	}
 	return escapeInvisible(c.Say("program.failure."+kind, "who", e.Who, "line", words.SourceLine(e.File, e.Line), "error", strings.TrimSuffix(text, ".")))
 }

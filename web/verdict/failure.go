@@ -50,7 +50,9 @@ func (x *explainer) advise(failure *trace.Event) {
 		if cause.Key != "" {
 			x.say("verdict.still-held", "who", cause.Who, "key", quoted(cause.Key), "for", words.Rounded(x.phrases, cause.TTL))
 		}
-		x.say("verdict.advice." + failure.What)
+		if !diagnosis.CalledExit(failure) {
+			x.say("verdict.advice." + failure.What)
+		}
 	case because.FailureUnsupported, because.FailureExited, because.FailureNoWorkCall:
 		x.say("verdict.advice."+cause.Kind, "who", cause.Who)
 	case because.FailureNoted:

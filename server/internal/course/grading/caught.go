@@ -5,10 +5,11 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/server/internal/program/bundle"
 	"lockstep/sim/trace"
 )
 
-// CaughtBug is an error that a program caught and printed, and that comes from a mistake in its
+// CaughtBug is an error that a program caught, and that comes from a mistake in its
 // code instead of from a fault.
 type CaughtBug struct {
 	Message string
@@ -21,6 +22,9 @@ var printedBug = regexp.MustCompile(`\b((?:Type|Reference)Error: .*?) \(line (\d
 
 // CaughtBug returns the first one in the result's run, or nil.
 func (r *Result) CaughtBug() *CaughtBug {
+	if r.caught != nil {
+		return r.caught
+	}
 	for i := range r.Events {
 		e := &r.Events[i]
 		if e.Kind != trace.Log {
@@ -29,6 +33,27 @@ func (r *Result) CaughtBug() *CaughtBug {
 		if match := printedBug.FindStringSubmatch(e.Detail); match != nil {
 			line, _ := strconv.Atoi(match[2])
 			return &CaughtBug{Message: match[1], Line: line, At: e.T}
+		}
+	}
+	return nil
+}
+
+// findCaughtBugs replays the first failed check with its caught errors printed, and keeps only the
+// bug that this shows. It goes on to the next failed check for as long as it finds one.
+func findCaughtBugs(play Player, results []Result) error {
+	for i := range results {
+		r := &results[i]
+		if r.Passed || r.NotChecked() || r.DidNotRun() || r.Run.Program() == "" {
+			continue
+		}
+		files, err := bundle.Decode(r.Run.WholeProgram())
+		if err != nil {
+			return err
+		}
+		files.PrintCaught = true
+		replay, err := Play(play, withWholeProgram(r.Run, files.Program()))
+		if r.caught = replay.CaughtBug(); r.caught == nil {
+			return err
 		}
 	}
 	return nil

@@ -52,8 +52,9 @@ type Result struct {
 	Unverified *Unverified        // why the check could not be judged, or nil
 	Repeat     *Repeat            // the job that a client did twice although it has only one, or nil
 
-	failsAlone bool // the lock check could not start, because a single client fails
-	runaway    bool // the program was still running when a limit ended the run
+	caught     *CaughtBug // from a replay, because the program may not print it
+	failsAlone bool       // the lock check could not start, because a single client fails
+	runaway    bool       // the program was still running when a limit ended the run
 }
 
 // DidNotRun reports whether the program did not compile or was stopped.
@@ -68,8 +69,13 @@ func WithProgram(r run.Run, source string) run.Run {
 	if _, imports, bundled := run.SplitBundle(r.WholeProgram()); bundled {
 		source = run.JoinBundle(source, imports)
 	}
+	return withWholeProgram(r, source)
+}
+
+// withWholeProgram is like [WithProgram], but also replaces the imported files.
+func withWholeProgram(r run.Run, program string) run.Run {
 	r.Params = slices.DeleteFunc(slices.Clone(r.Params), run.Param.IsProgram)
-	r.Params = append(r.Params, run.Param{Name: run.ProgramParam, Value: source})
+	r.Params = append(r.Params, run.Param{Name: run.ProgramParam, Value: program})
 	return r
 }
 

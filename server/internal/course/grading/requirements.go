@@ -34,6 +34,20 @@ func NewGrader(library *scenario.Library, slots int) *Grader {
 // ends. All requirements share one lock check, of at most [lockcheck.MaxRuns] runs, and all sweeps
 // share maxSweptRuns. A check that has requirements and a goal plays its run once they are met.
 func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, source string) ([]Result, error) {
+	results, err := g.runChecks(ctx, play, checks, source)
+	if err != nil {
+		return nil, err
+	}
+	// The replay only explains, so the grade stands even if it cannot be played.
+	if err := findCaughtBugs(play, results); err != nil && ctx.Err() != nil {
+		return nil, err
+	}
+	blockOnCaughtBug(results)
+	blockPrevented(results)
+	return results, nil
+}
+
+func (g *Grader) runChecks(ctx context.Context, play Player, checks []lesson.Check, source string) ([]Result, error) {
 	var results []Result
 	var verdict *lockVerdict
 	swept := 0
@@ -62,15 +76,13 @@ func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, 
 			break
 		}
 	}
-	blockOnCaughtBug(results)
-	blockPrevented(results)
 	return results, nil
 }
 
 // GradeCheck runs source through one check of an exercise. Its lock check, if it needs one, plays
-// only the probes of that check's requirements.
+// only the probes of that check's requirements. It does not replay a failure to look for a [CaughtBug].
 func (g *Grader) GradeCheck(ctx context.Context, play Player, check lesson.Check, source string) (Result, error) {
-	results, err := g.Grade(ctx, play, []lesson.Check{check}, source)
+	results, err := g.runChecks(ctx, play, []lesson.Check{check}, source)
 	if err != nil {
 		return Result{}, err
 	}

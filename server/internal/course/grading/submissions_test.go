@@ -238,6 +238,7 @@ var submissions = map[string][]submission{
 	"write-fencing": {
 		right("SET and INCR in a transaction", evalAcquire, `await client.multi().set(LOCK, owner, {NX: true, PX: 5000}).incr("fence").exec().then(([ok, n]) => ok && n)`),
 		right("EVALSHA", "client.eval(ACQUIRE", "client.evalSha(await client.scriptLoad(ACQUIRE)"),
+		wrong("an undefined token", 1, "work({ fence })", "its value was undefined", "await work({ fence });", "{ let fence; await work({ fence }); }"),
 		wrong("no token", 1, "work(", "token is missing", "work({ fence })", "work()"),
 		wrong("a constant", 1, "work(", "got the token 7", "{ fence }", "{ fence: 7 }"),
 		wrong("INCR is not awaited", 1, "work(", "[object Promise]", "{ fence }", `{ fence: client.incr("fence") }`),

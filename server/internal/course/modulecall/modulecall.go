@@ -64,6 +64,12 @@ func InCaller(program string, line int) bool {
 	return end >= 0 && line > strings.Count(program[:end], "\n")+1
 }
 
+// AfterModule reports whether a line of a program from [Caller.Attach] comes after its module.
+func AfterModule(program string, line int) bool {
+	module, rest := Split(program)
+	return InCaller(program, line) || (rest != "" && line > strings.Count(module, "\n"))
+}
+
 // Explain returns the explanation of an uncaught exception, or "" if it is not one of c's own.
 func (c *Caller) Explain(exception string) string {
 	if c == nil {

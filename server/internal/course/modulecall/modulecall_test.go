@@ -36,3 +36,12 @@ func TestCallerUsesTheLearnersLibrary(t *testing.T) {
 		}
 	}
 }
+
+func TestAfterModule(t *testing.T) {
+	c := &Caller{Source: "// End of lock.mjs\ntheirs();\n"}
+	for _, source := range []string{"f();", "f();\n" + c.Source, "f();\n" + c.Source + " "} {
+		if program := c.Attach(source); AfterModule(program, 1) || !AfterModule(program, 2) {
+			t.Errorf("the module of %q must end after line 1", source)
+		}
+	}
+}

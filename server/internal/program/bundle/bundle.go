@@ -57,6 +57,9 @@ type Bundle struct {
 	// Coverage asks for runs that report which calls ran. Package coverage defines its content.
 	Coverage json.RawMessage `json:"coverage,omitempty"`
 
+	// PrintCaught asks for runs that print each TypeError and ReferenceError that the program catches.
+	PrintCaught bool `json:"printCaught,omitempty"`
+
 	// Omitted says, by the name under which the runtime is asked for it, why a module that the code
 	// can reach is not in a partial bundle.
 	Omitted map[string]string `json:"omitted,omitempty"`

@@ -146,6 +146,9 @@ func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 		c.shareRegexps(tree)
 	}
 	instrument(tree, own)
+	if c.project.PrintCaught {
+		markCaught(tree, own)
+	}
 	lowerChains(tree)
 }
 

@@ -121,6 +121,7 @@ func (p *process) run() {
 	code := p.code
 	p.turn(1, func() {
 		p.startCoverage()
+		p.printCaught()
 		if code.extraMembers != nil {
 			must(p.call(p.load("lib/missing_members.cjs"), code.extraMembers))
 		}

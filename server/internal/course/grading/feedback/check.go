@@ -24,11 +24,11 @@ func OfCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *Feedb
 	if f == nil || check.Caller == nil {
 		return f
 	}
-	if result.Problem == nil {
+	if result.Problem == nil && result.CaughtBug() == nil {
 		f.Cause = verdict.Join(c, f.Cause, check.Caller.Advice)
 	}
-	if modulecall.InCaller(result.Run.Program(), f.Line) {
-		f.Line = 0 // the editor does not show that code
+	if modulecall.AfterModule(result.Run.Program(), f.Line) {
+		f.Line = 0 // the learner cannot change that code
 	}
 	return f
 }
@@ -50,6 +50,7 @@ func explainCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *
 			if result.Injected != nil {
 				feedback.Cause = result.Injected.Describe(c)
 			}
+			feedback.addBug(c, result.CaughtBug(), false)
 			return feedback
 		}
 	}
@@ -60,7 +61,11 @@ func explainCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *
 		}
 		return Explain(c, check.Goal, result)
 	}
-	feedback := &Feedback{At: f.Replay.At, Cause: verdict.Join(c, f.Story.In(c), f.Fix.In(c))}
+	feedback := &Feedback{At: f.Replay.At, Cause: f.Story.In(c)}
+	bug := result.CaughtBug()
+	if bug == nil { // or else the code that threw may already follow the advice
+		feedback.Cause = verdict.Join(c, feedback.Cause, f.Fix.In(c))
+	}
 	if f.File == trace.ProgramFile {
 		feedback.Line = f.Line
 	}
@@ -73,6 +78,7 @@ func explainCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *
 		feedback.Actual, expected = result.Unverified.Reason.In(c), c.Say("feedback.works")
 	}
 	feedback.Expected = c.Say("editor.expected", "goal", expected)
+	feedback.addBug(c, bug, true)
 	return feedback
 }
 

@@ -6,8 +6,6 @@ package feedback
 import (
 	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 	"unicode"
 	"unicode/utf8"
 
@@ -65,21 +63,19 @@ func Explain(c phrase.Catalog, g *goal.Goal, result grading.Result) *Feedback {
 		return nil
 	}
 	f := slices.MinFunc(found, func(a, b finding) int { return cmp.Compare(a.event.T, b.event.T) })
-	line := x.review.Line(cmp.Or(f.blamed, f.event))
-	if bug := result.CaughtBug(); bug != nil && bug.At <= f.event.T && f.event.Kind != trace.Failure {
-		line = bug.Line
-		f.cause = verdict.Join(c, c.Say("grading.caught", "line", strconv.Itoa(line), "error", strings.TrimSuffix(bug.Message, ".")), f.cause)
-	}
-	if result.Injected != nil {
-		f.cause = verdict.Join(c, result.Injected.Describe(c), f.cause)
-	}
-	return &Feedback{
+	feedback := &Feedback{
 		Expected: c.Say("editor.expected", "goal", f.expected),
 		Actual:   f.actual,
-		Cause:    verdict.Join(c, f.cause, x.note(line)),
-		Line:     line,
+		Cause:    f.cause,
+		Line:     x.review.Line(cmp.Or(f.blamed, f.event)),
 		At:       f.event.T,
 	}
+	feedback.addBug(c, result.CaughtBug(), f.event.Kind == trace.Hold) // the client did not use its lock
+	if result.Injected != nil {
+		feedback.Cause = verdict.Join(c, result.Injected.Describe(c), feedback.Cause)
+	}
+	feedback.Cause = verdict.Join(c, feedback.Cause, x.note(feedback.Line))
+	return feedback
 }
 
 type explainer struct {

@@ -47,16 +47,27 @@ func (x *explainer) trafficViolation(v *trace.Event) finding {
 }
 
 // stillCached explains too few queries by the key that spared the last read its query, and returns the
-// command that stored it. It returns "" and nil if there is no such key.
+// command that stored it. Without such a key, it returns the read's answer. It returns "" and nil if
+// neither explains them.
 func (x *explainer) stillCached() (string, *trace.Event) {
-	requests := history.Read(x.events).Requests
-	if len(requests) == 0 {
+	h := history.Read(x.events)
+	if len(h.Requests) == 0 {
 		return "", nil
 	}
-	last := requests[len(requests)-1]
+	last := h.Requests[len(h.Requests)-1]
 	i := slices.IndexFunc(last.Effects, func(u *history.Effect) bool { return u.Exists() && !u.Stored() && u.Setter != nil })
-	if i < 0 || last.Arrival.Op != trace.OpRead || len(last.Queries) > 0 {
+	if last.Arrival.Op != trace.OpRead || len(last.Queries) > 0 {
 		return "", nil
+	}
+	if i < 0 {
+		if last.Answer == nil || !last.Answer.OK || len(h.Queries) == 0 {
+			return "", nil
+		}
+		loaded := h.Queries[len(h.Queries)-1].Result
+		if loaded == nil || loaded.T >= last.Arrival.T { // the read may have shared that query
+			return "", nil
+		}
+		return x.say("not-reloaded", "who", last.Answer.Who, "t", words.RoundedTime(x.c, last.Answer.T)), last.Answer
 	}
 	hit := last.Effects[i]
 	return x.say("still-cached", "key", narrate.Value(hit.After.Name), "t", words.RoundedTime(x.c, hit.T)), hit.Setter.Event

@@ -1,0 +1,30 @@
+package feedback
+
+import (
+	"strconv"
+	"strings"
+
+	"lockstep/server/internal/course/grading"
+	"lockstep/web/phrase"
+	"lockstep/web/verdict"
+)
+
+// addBug names a caught error, if there is one. It is the cause, and takes the line, unless it came
+// after the failure. If untimed is set, f.At is only where the replay opens, and the failure may be later.
+func (f *Feedback) addBug(c phrase.Catalog, bug *grading.CaughtBug, untimed bool) {
+	if bug == nil {
+		return
+	}
+	message := strings.TrimSuffix(bug.Message, ".")
+	threw := c.Say("grading.caught", "line", strconv.Itoa(bug.Line), "error", message)
+	switch {
+	case bug.Line == f.Line && strings.Contains(f.Actual+f.Cause, message):
+	case bug.At <= f.At || untimed:
+		if strings.Contains(f.Cause, message) {
+			f.Cause = "" // it quotes the console
+		}
+		f.Line, f.Cause = bug.Line, verdict.Join(c, threw, f.Cause)
+	default:
+		f.Cause = verdict.Join(c, f.Cause, threw)
+	}
+}
