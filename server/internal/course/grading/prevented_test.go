@@ -60,7 +60,7 @@ func TestOnlyOneJobForbidsASecondWrite(t *testing.T) {
 }
 
 func TestShownCheck(t *testing.T) {
-	for name, want := range map[string]int{"the-first-lock/write-acquire": 0, "the-watchdog/write-watchdog": 8} {
+	for name, want := range map[string]int{"the-first-lock/write-acquire": 3, "cache-aside/stop-stale-set": 12, "the-watchdog/write-watchdog": 8} {
 		checks := exerciseNamed(name).Checks
 		results := slices.Repeat([]grading.Result{{Passed: true}}, len(checks))
 		if got := grading.Shown(checks, results); got != want {
