@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 
-import { charge, pool, sell, tryWithLock } from "./database-locks/locks.mjs";
+import { charge, placeOrder, pool, sell, tryWithLock } from "./database-locks/locks.mjs";
 
 after(() => pool.end());
 
@@ -46,6 +46,18 @@ test("work that catches an SQL error is not reported as committed", async () => 
 
 test("a conditional update never oversells", async () => {
   assert.equal(await successes(() => sell(7)), 3);
+});
+
+test("every item is either in stock or in one order", async () => {
+  const sql = "SELECT quantity AS stock, (SELECT sum(quantity)::int FROM orders) AS ordered FROM stock WHERE id = 8";
+  for (const n of [-1, 0, undefined]) await assert.rejects(placeOrder(8, n), /must be positive/);
+  await assert.rejects(placeOrder(8, 0.5), /integer/);
+  await assert.rejects(placeOrder(8, 5), /check constraint/);
+  assert.equal(await placeOrder(9, 1), false);
+  assert.equal(await successes(() => placeOrder(8, 3)), 3);
+  assert.deepEqual((await pool.query(sql)).rows, [{ stock: 1, ordered: 9 }]);
+  assert.equal(await successes(() => placeOrder(8, 1)), 1);
+  assert.deepEqual((await pool.query(sql)).rows, [{ stock: 0, ordered: 10 }]);
 });
 
 test("a missing key is not reported as a held lock", async () => {

@@ -40,6 +40,7 @@ func TestDatabaseLocks(t *testing.T) {
 			must(t, err)
 			defer db.Close()
 			testSQLSamples(t, db)
+			testOrders(t, db)
 		})
 		t.Run("JavaScript "+name, func(t *testing.T) {
 			t.Parallel()
@@ -134,6 +135,23 @@ func testSQLSamples(t *testing.T, db *pgxpool.Pool) {
 		})
 		if err != nil || !outer || inner {
 			t.Errorf("advisory lock: first caller ran %v, second %v, error %v", outer, inner, err)
+		}
+	}
+}
+
+func testOrders(t *testing.T, db *pgxpool.Pool) {
+	ctx := t.Context()
+	for _, n := range []int{-1, 0, 5} { // 5 fails at the insert
+		if sold, err := dblocks.PlaceOrder(ctx, db, 8, n); sold || err == nil {
+			t.Errorf("an order of %d: got %v, %v; want an error", n, sold, err)
+		}
+	}
+	for _, tt := range []struct{ n, sales, left int }{{3, 3, 1}, {1, 1, 0}} {
+		sales := successes(t, func() (bool, error) { return dblocks.PlaceOrder(ctx, db, 8, tt.n) })
+		var left, ordered int
+		must(t, db.QueryRow(ctx, "SELECT quantity, (SELECT sum(quantity) FROM orders) FROM stock WHERE id = 8").Scan(&left, &ordered))
+		if int(sales) != tt.sales || left != tt.left || left+ordered != 10 {
+			t.Errorf("%+v: %d sales, with %d items left and %d ordered", tt, sales, left, ordered)
 		}
 	}
 }

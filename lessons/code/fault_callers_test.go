@@ -202,7 +202,7 @@ var goCallers = map[string]func() goCall{
 	},
 	"database-locks/locks.go": func() goCall {
 		db := sqlPool()
-		return func(ctx context.Context) (any, error) { return dblocks.Sell(ctx, db, 7) }
+		return func(ctx context.Context) (any, error) { return dblocks.PlaceOrder(ctx, db, 7, 1) }
 	},
 }
 

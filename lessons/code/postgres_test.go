@@ -133,14 +133,16 @@ func (p *postgres) connect(t *testing.T, port int, database string) *pgx.Conn {
 	return conn
 }
 
-// create adds a database with unpaid invoices 1 to 3 and three items of stock 7.
+// create adds a database with unpaid invoices 1 to 3, three items of stock 7 and ten of stock 8.
+// It refuses an order of five or more.
 func (p *postgres) create(t *testing.T, database string) {
 	t.Helper()
 	for _, step := range [][2]string{
 		{"postgres", "CREATE DATABASE " + database},
 		{database, `CREATE TABLE invoices AS SELECT generate_series(1, 3) AS id, false AS paid;
 			CREATE TABLE debits (invoice int);
-			CREATE TABLE stock AS SELECT 7 AS id, 3 AS quantity`},
+			CREATE TABLE stock AS SELECT 7 AS id, 3 AS quantity UNION SELECT 8, 10;
+			CREATE TABLE orders (item int, quantity int CHECK (quantity < 5))`},
 	} {
 		conn := p.connect(t, postgresPort, step[0])
 		_, err := conn.Exec(t.Context(), step[1])

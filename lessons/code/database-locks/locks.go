@@ -3,6 +3,7 @@
 //
 //	CREATE TABLE invoices (id int PRIMARY KEY, paid boolean NOT NULL);
 //	CREATE TABLE stock (id int PRIMARY KEY, quantity int NOT NULL);
+//	CREATE TABLE orders (id serial, item int, quantity int);
 //	INSERT INTO invoices (id, paid) VALUES (42, false);
 //	INSERT INTO stock (id, quantity) VALUES (7, 3);
 package dblocks
@@ -167,6 +168,33 @@ func Sell(ctx context.Context, db *pgxpool.Pool, id int) (bool, error) {
 	tag, err := db.Exec(ctx, `UPDATE stock SET quantity = quantity - 1
 		WHERE id = $1 AND quantity > 0`, id)
 	return err == nil && tag.RowsAffected() == 1, err
+}
+
+// end
+
+// part order
+
+// PlaceOrder sells n of an item, and reports false if too few are left.
+func PlaceOrder(
+	ctx context.Context, db *pgxpool.Pool, item, n int,
+) (sold bool, err error) {
+	if n <= 0 {
+		return false, errors.New("n must be positive")
+	}
+	err = Transaction(ctx, db, func(tx pgx.Tx) error {
+		tag, err := tx.Exec(ctx, `
+			UPDATE stock SET quantity = quantity - $2
+			WHERE id = $1 AND quantity >= $2`, item, n)
+		if err != nil || tag.RowsAffected() == 0 {
+			return err
+		}
+		sold = true
+		// Replace this with your own order, and keep it on tx.
+		_, err = tx.Exec(ctx, `INSERT INTO orders (item, quantity)
+			VALUES ($1, $2)`, item, n)
+		return err
+	})
+	return err == nil && sold, err
 }
 
 // end

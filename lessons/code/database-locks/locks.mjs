@@ -2,6 +2,7 @@
 //
 //   CREATE TABLE invoices (id int PRIMARY KEY, paid boolean NOT NULL);
 //   CREATE TABLE stock (id int PRIMARY KEY, quantity int NOT NULL);
+//   CREATE TABLE orders (id serial, item int, quantity int);
 //   INSERT INTO invoices (id, paid) VALUES (42, false);
 //   INSERT INTO stock (id, quantity) VALUES (7, 3);
 
@@ -170,6 +171,30 @@ export async function sell(id) {
     `UPDATE stock SET quantity = quantity - 1
       WHERE id = $1 AND quantity > 0`, [id]);
   return rowCount === 1;
+}
+
+// end
+
+// part order
+
+/**
+ * Sells n of an item and records the order. Returns false if too few
+ * are left, or if the item is unknown.
+ * @param {number} item
+ * @param {number} n
+ */
+export async function placeOrder(item, n) {
+  if (!(n > 0)) throw new Error(`n must be positive, not ${n}`);
+  return transaction(async (tx) => {
+    const { rowCount } = await tx.query(
+      `UPDATE stock SET quantity = quantity - $2
+        WHERE id = $1 AND quantity >= $2`, [item, n]);
+    if (rowCount === 0) return false; // too few are left
+    // Replace this with your own order, and keep it on tx.
+    await tx.query(
+      "INSERT INTO orders (item, quantity) VALUES ($1, $2)", [item, n]);
+    return true;
+  });
 }
 
 // end

@@ -1,4 +1,4 @@
-import { sell } from "../../../database-locks/locks.mjs";
+import { placeOrder } from "../../../database-locks/locks.mjs";
 
 /** @type {import("../caller.mjs").Call} */
-export default () => sell(7);
+export default () => placeOrder(7, 1);
