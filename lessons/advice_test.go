@@ -17,6 +17,10 @@ func TestAdviceIsInEveryLanguage(t *testing.T) {
 	for _, tt := range []struct{ file, advice, pattern string }{
 		{"run-once", "a tick's key has the date", `digest:\d{4}-\d\d-\d\dT`},
 		{"run-once", "a tick's row has the date", `'digest', '\d{4}-\d\d-\d\dT`},
+		{"run-once", "the default tick has limits", "`claimTick`.* 5 .* 55 .*\n\n.*`context.date`"},
+		{"streams", "BullMQ retries only on request", `(?s)BullMQ[^\n]*attempts: \d+, backoff: .*id: which-id`},
+		{"cache-stampede", "soft expiry needs new keys", `soft\.mjs\n(.+\n)+  prefix: `},
+		{"one-node-is-not-enough", "a stock needs no lock", `(?s)database-locks#conditional-update.*\{#asynchronous\}`},
 		{"check-up", "the payment row is the idempotency key", `\{#q-provider\}\n\n.*#payment-row`},
 		{"check-up", "managed services evict locks", `\{#q-managed\}\n\n.*\n\n.*volatile-lru.*noeviction`},
 		{"streams", "the payment row is the idempotency key", `ON CONFLICT.*#payment-row`},

@@ -98,3 +98,22 @@ for (const [name, before, work, want] of [
     ${before}
     ${shutdown}`), want));
 }
+
+const scheduled = sketchesOf("run-once").find((code) => code.includes("cron.schedule")).replaceAll(/^import .*/gm, "");
+const [, claimTick] = readFileSync("run-once/once.mjs", "utf8").match(/\/\/ part tick(.*?)\/\/ end/s);
+
+for (const [name, before, want] of [
+  ["sends one digest from 5 s early to 55 s late", "", /^sent at -5000\nsent at 55000\nkeys: 2\nexit 0/],
+  ["logs the error and sends nothing without Redis", "client.destroy();", /^keys: 0\nexit 0.*closed/s],
+]) {
+  test(`the scheduler's callback ${name}`, () => assert.match(run(`
+    import { randomUUID } from "node:crypto";
+    let fire, delay;
+    const client = await admin.duplicate().connect(), cron = { schedule: (_, callback) => (fire = callback) };
+    const sendDigest = () => console.log("sent at " + delay);
+    Date.now = () => Date.UTC(2025, 0, 31, 9) + delay;
+    ${claimTick}
+    ${scheduled}
+    ${before}
+    for (delay of [-5000, 0, 3, 54_999, 55_000]) await fire();`), want));
+}

@@ -53,6 +53,9 @@ var foldedSinceRelease = map[string][]string{
 	"fencing":                {"separate-incr", "separate-incr+1", "separate-incr+2", "forgets+2"},
 	"check-up":               {"review-votes", "five-steps", "review-validity"},
 	"run-once":               {"too-early+1"},
+	"database-locks":         {"leak+1", "leak+2"},
+	"thundering-herds":       {"writers+2"},
+	"streams":                {"twice+1"},
 }
 
 // movedSinceRelease maps, by lesson, the place of a slide that has moved to the place that it was released with.
