@@ -29,6 +29,8 @@ type homeData struct {
 	courseData
 	Home   *homeSceneView // nil if the scene cannot be simulated
 	Worlds string         // the number of scenarios in the playground
+
+	Symptoms []signpostEntry
 }
 
 var homeTemplate = newPageTemplate[*homeData]("course.html", "home-scene.html", "home-symptoms.html")
@@ -57,6 +59,7 @@ func (h *homePage) render(lang string) (translatedPages, error) {
 	v.Description = v.Say("site.course.lede")
 	v.Main, v.HasAsk = "course", true
 	v.Canonical, v.Translations = lang+"/", v.Languages
+	v.Symptoms = symptomEntries(h.course, lang, v.Course)
 	if runs != nil {
 		v.Home, v.Viewer = newHomeSceneView(v.Lang, v.phrases, runs), h.layout.viewerIn(lang)
 	}

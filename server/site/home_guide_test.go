@@ -31,15 +31,33 @@ func TestSignpostsLeadToBuiltInLessons(t *testing.T) {
 	}
 }
 
+func TestFixLinksLeadToOpenSections(t *testing.T) {
+	s := newCourseRooms(t).site
+	fixLink := regexp.MustCompile(`"symptom-fix" href="([^"#]+)#([^"]+)"`)
+	for _, lang := range phrase.Languages {
+		links := fixLink.FindAllStringSubmatch(get(s, "/"+lang+"/").Body.String(), -1)
+		if len(links) != len(symptoms) {
+			t.Errorf("%s: %d symptoms have a fix, want %d", lang, len(links), len(symptoms))
+		}
+		for _, m := range links {
+			before, _, found := strings.Cut(get(s, "/"+lang+"/"+m[1]).Body.String(), `<h2 id="`+m[2]+`"`)
+			if !found || strings.Count(before, "<details") != strings.Count(before, "</details>") {
+				t.Errorf("%s/%s#%s is missing or folded", lang, m[1], m[2])
+			}
+		}
+	}
+}
+
 func TestHomeLinksOnlyToLessonsOfTheCourse(t *testing.T) {
-	links := regexp.MustCompile(`<h2 id="(symptoms)"|<li><a href="lesson/([^"]+)"><svg`)
+	links := regexp.MustCompile(`<h2 id="(symptoms)"|<li><a href="lesson/([^"]+)"><svg|"symptom-fix" href="lesson/([^"]+)"`)
 	for _, tt := range []struct{ course, want string }{
 		{"notes", ""},
-		{"cache-aside fencing stuck-locks", "symptoms stuck-locks cache-aside"},
+		{"cache-aside fencing stuck-locks", "symptoms stuck-locks cache-aside cache-aside#lease"},
+		{"one-node-is-not-enough", "symptoms one-node-is-not-enough"},
 	} {
 		files := fstest.MapFS{}
 		for _, slug := range strings.Fields(tt.course) {
-			files[slug+".md"] = &fstest.MapFile{Data: []byte("# Title\n\nText.\n")}
+			files[slug+".md"] = &fstest.MapFile{Data: []byte("# Title\n\n## Lease\n\nText.\n")}
 		}
 		s, _ := newSiteWith(t, func(c *Config) {
 			var err error
@@ -50,7 +68,7 @@ func TestHomeLinksOnlyToLessonsOfTheCourse(t *testing.T) {
 		body := get(s, "/en/").Body.String()
 		var got []string
 		for _, m := range links.FindAllStringSubmatch(body, -1) {
-			got = append(got, m[1]+m[2])
+			got = append(got, m[1]+m[2]+m[3])
 		}
 		if !slices.Equal(got, strings.Fields(tt.want)) {
 			t.Errorf("with %s: got %q, want %q", tt.course, got, tt.want)
