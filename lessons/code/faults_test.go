@@ -216,7 +216,7 @@ var controls = []control{
 	{"no retry of a renewal", "using-a-library/mutex.mjs", `console.warn("renewal failed:", String(err));`, "return false;", "slow work", givesUp},
 	{"renews too late to retry", "using-a-library/using.mjs", "ttl, early,", "ttl,", "slow work", givesUp},
 	{"no unique ID", "streams/idempotent.mjs", ", { unique: order }", "", "slow work", overlaps},
-	{"no timeout", "rate-limiting/atomic.mjs", "admit, 100,", "admit, 1e9,", "frozen Redis", hangs},
+	{"no timeout", "rate-limiting/atomic.mjs", "TIMEOUT_MS = 100", "TIMEOUT_MS = 1e9", "frozen Redis", hangs},
 	{"no hash tag", "cache-aside/lease.mjs", "{${key}}", "${key}", "Redis Cluster", crossesSlots},
 	{"swallows SIGTERM", "run-once/once.shutdown.mjs", "process.exit(143);", "", "SIGTERM", stuck},
 	{"releases early", "run-once/once.shutdown.mjs", "stopping = true;", `client.del("lock:report");`, "SIGTERM", wrongAnswer},

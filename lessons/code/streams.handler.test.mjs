@@ -65,7 +65,7 @@ test("an order that always fails moves to the dead-letter stream", options, asyn
   for (const order of ["bad", 1, 2]) await a.handle("send", "", order);
   await until(() => table.effects.length === 2);
   await drained(redis);
-  assert.equal(failures, 5);
+  assert.equal(failures, 20);
   assert.deepEqual((await redis.xRange("orders:dead", "-", "+")).map((entry) => entry.message.order), ["bad"]);
 });
 
@@ -77,7 +77,7 @@ test("a worker that starts on a full Redis gets past an order that always fails"
   // The first order has used up its deliveries, and Redis has no room for the dead letter.
   await redis.xReadGroup("billing", "gone", { key: "orders", id: ">" }, { COUNT: 1 });
   const [{ id }] = await redis.xRange("orders", "-", "+");
-  await redis.xClaim("orders", "billing", "gone", 0, id, { IDLE: 60_000, RETRYCOUNT: 5 });
+  await redis.xClaim("orders", "billing", "gone", 0, id, { IDLE: 60_000, RETRYCOUNT: 20 });
   const insert = table.insert.bind(table);
   table.insert = (order, unique) => (order === "bad" ? Promise.reject(new Error("failure")) : insert(order, unique));
   await redis.configSet("maxmemory", "1");

@@ -1,16 +1,28 @@
 // part setup
-import { db } from "lockstep"; // replace with your own
 import { createClient } from "redis";
+
+// Only the simulator has this module. Put your own query in
+// loadProduct, and delete the import.
+import { db } from "lockstep";
 
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
 
+const TTL_SECONDS = 60;
+
+// Replace this with your own query.
+/**
+ * Returns the row, such as pg's rows[0], or undefined if it is absent.
+ * @param {string} key
+ */
+const loadProduct = async (key) => (await db.get(key))?.value;
+
 /** @param {string} key */
 async function rebuild(key) {
-  const row = await db.get(key);
-  const json = JSON.stringify(row?.value ?? null);
-  await redis.set(`product:${key}`, json, { EX: 60 });
+  const row = await loadProduct(key);
+  const json = JSON.stringify(row ?? null);
+  await redis.set(`product:${key}`, json, { EX: TTL_SECONDS });
   return json;
 }
 // end
@@ -19,7 +31,10 @@ async function rebuild(key) {
 const DELTA_MS = 200; // how long a rebuild takes
 const BETA = 1; // a higher value refreshes earlier
 
-/** @param {import("lockstep").Request} request */
+/**
+ * Returns the product whose ID is `key`, or null if there is none.
+ * @param {{key: string}} request
+ */
 export async function handle({ key }) {
   const [hit, remainingMs] = await Promise.all([
     redis.get(`product:${key}`),

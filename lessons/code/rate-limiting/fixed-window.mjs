@@ -1,8 +1,11 @@
-// A fixed window: one counter for each second of the clock.
+// A fixed window: one counter for each window of the clock.
 
 // part setup
 import { createClient } from "redis";
-import { db } from "lockstep"; // replace with your own
+
+// Only the simulator has this module. Put your own work in doWork, and
+// delete the import.
+import { db } from "lockstep";
 
 const redis = createClient({
   url: process.env.REDIS_URL,
@@ -12,9 +15,11 @@ const redis = createClient({
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect(); // at start-up, this waits for Redis
 
+const TIMEOUT_MS = 100;
+
 /**
- * Fails open: admits the call after an error, or after 100 ms without
- * a reply. An overloaded pod also times out, and admits too many.
+ * Fails open: admits the call after an error, or if Redis does not
+ * reply in time. An overloaded pod also times out, and admits too many.
  * @param {Promise<unknown>} admitted
  */
 function failOpen(admitted) {
@@ -24,7 +29,7 @@ function failOpen(admitted) {
       console.error("rate limit skipped:", reason);
       resolve(true); // Redis may count it late and reject other calls
     };
-    const timer = setTimeout(admit, 100, "Redis timed out");
+    const timer = setTimeout(admit, TIMEOUT_MS, "Redis timed out");
     admitted.then(resolve, admit).finally(() => clearTimeout(timer));
   });
 }
@@ -32,17 +37,31 @@ function failOpen(admitted) {
 
 // part handle
 
-/** @param {import("lockstep").Request} request */
+const LIMIT = 10; // calls per window
+const WINDOW_SECONDS = 1;
+
+/**
+ * The work that the limit protects. Leave it empty if your route does
+ * that work after `handle` has returned 200.
+ * @param {string} key
+ */
+const doWork = (key) => db.get(key); // replace with your own work
+
+/**
+ * Counts a call by the user `key`, and returns its HTTP status.
+ * @param {{key: string}} request
+ */
 export async function handle({ key }) {
-  const counter = `rate:${key}:${Math.floor(Date.now() / 1000)}`;
+  const seconds = Date.now() / 1000;
+  const counter = `rate:${key}:${Math.floor(seconds / WINDOW_SECONDS)}`;
   const admitted = redis
     .multi()
     .incr(counter)
-    .expire(counter, 2, "NX") // NX needs Redis 7
+    .expire(counter, 2 * WINDOW_SECONDS, "NX") // NX needs Redis 7
     .exec()
-    .then(([count]) => Number(count) <= 10);
+    .then(([count]) => Number(count) <= LIMIT);
   if (!(await failOpen(admitted))) return 429;
-  await db.get(key); // the work that the limit protects
+  await doWork(key);
   return 200;
 }
 

@@ -1,9 +1,12 @@
-// A sliding log: at most 10 calls per user in any second.
+// A sliding log: at most LIMIT calls per user in any window.
 
 // part setup
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db } from "lockstep"; // replace with your own
+
+// Only the simulator has this module. Put your own work in doWork, and
+// delete the import.
+import { db } from "lockstep";
 
 const redis = createClient({
   url: process.env.REDIS_URL,
@@ -13,9 +16,11 @@ const redis = createClient({
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect(); // at start-up, this waits for Redis
 
+const TIMEOUT_MS = 100;
+
 /**
- * Fails open: admits the call after an error, or after 100 ms without
- * a reply. An overloaded pod also times out, and admits too many.
+ * Fails open: admits the call after an error, or if Redis does not
+ * reply in time. An overloaded pod also times out, and admits too many.
  * @param {Promise<unknown>} admitted
  */
 function failOpen(admitted) {
@@ -25,7 +30,7 @@ function failOpen(admitted) {
       console.error("rate limit skipped:", reason);
       resolve(true); // Redis may count it late and reject other calls
     };
-    const timer = setTimeout(admit, 100, "Redis timed out");
+    const timer = setTimeout(admit, TIMEOUT_MS, "Redis timed out");
     admitted.then(resolve, admit).finally(() => clearTimeout(timer));
   });
 }
@@ -33,23 +38,36 @@ function failOpen(admitted) {
 
 // part handle
 
+const LIMIT = 10; // calls per window
+const WINDOW_MS = 1000;
+
 const ADMIT = `
 local time = redis.call("time")
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
-redis.call("zremrangebyscore", KEYS[1], "-inf", now - 1000)
-if redis.call("zcard", KEYS[1]) >= 10 then return 0 end
+redis.call("zremrangebyscore", KEYS[1], "-inf", now - ${WINDOW_MS})
+if redis.call("zcard", KEYS[1]) >= ${LIMIT} then return 0 end
 redis.call("zadd", KEYS[1], now, ARGV[1])
-redis.call("pexpire", KEYS[1], 1000)
+redis.call("pexpire", KEYS[1], ${WINDOW_MS})
 return 1`;
 
-/** @param {import("lockstep").Request} request */
+/**
+ * The work that the limit protects. Leave it empty if your route does
+ * that work after `handle` has returned 200.
+ * @param {string} key
+ */
+const doWork = (key) => db.get(key); // replace with your own work
+
+/**
+ * Counts a call by the user `key`, and returns its HTTP status.
+ * @param {{key: string}} request
+ */
 export async function handle({ key }) {
   const admitted = redis.eval(ADMIT, {
     keys: [`rate:${key}`],
     arguments: [randomUUID()],
   });
   if (!(await failOpen(admitted))) return 429;
-  await db.get(key); // the work that the limit protects
+  await doWork(key);
   return 200;
 }
 

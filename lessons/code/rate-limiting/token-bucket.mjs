@@ -1,8 +1,11 @@
-// A token bucket that holds 10 tokens and gains 10 per second.
+// A token bucket that holds LIMIT tokens and gains as many per window.
 
 // part setup
 import { createClient } from "redis";
-import { db } from "lockstep"; // replace with your own
+
+// Only the simulator has this module. Put your own work in doWork, and
+// delete the import.
+import { db } from "lockstep";
 
 const redis = createClient({
   url: process.env.REDIS_URL,
@@ -12,9 +15,11 @@ const redis = createClient({
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect(); // at start-up, this waits for Redis
 
+const TIMEOUT_MS = 100;
+
 /**
- * Fails open: admits the call after an error, or after 100 ms without
- * a reply. An overloaded pod also times out, and admits too many.
+ * Fails open: admits the call after an error, or if Redis does not
+ * reply in time. An overloaded pod also times out, and admits too many.
  * @param {Promise<unknown>} admitted
  */
 function failOpen(admitted) {
@@ -24,7 +29,7 @@ function failOpen(admitted) {
       console.error("rate limit skipped:", reason);
       resolve(true); // Redis may count it late and reject other calls
     };
-    const timer = setTimeout(admit, 100, "Redis timed out");
+    const timer = setTimeout(admit, TIMEOUT_MS, "Redis timed out");
     admitted.then(resolve, admit).finally(() => clearTimeout(timer));
   });
 }
@@ -32,25 +37,38 @@ function failOpen(admitted) {
 
 // part handle
 
-// A token is stored as the 100 ms that it takes to earn one.
+const LIMIT = 10; // tokens in a full bucket
+const WINDOW_MS = 1000; // how long an empty bucket takes to fill
+const TOKEN_MS = WINDOW_MS / LIMIT; // tokens are stored as time earned
+
 const ADMIT = `
 local time = redis.call("time")
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 local saved = redis.call("hmget", KEYS[1], "credit", "at")
-local credit = 1000
+local credit = ${WINDOW_MS}
 if saved[1] then
-  credit = math.min(1000, saved[1] + math.max(0, now - saved[2]))
+  credit = math.min(credit, saved[1] + math.max(0, now - saved[2]))
 end
-if credit < 100 then return 0 end
-redis.call("hset", KEYS[1], "credit", credit - 100, "at", now)
-redis.call("pexpire", KEYS[1], 1000)
+if credit < ${TOKEN_MS} then return 0 end
+redis.call("hset", KEYS[1], "credit", credit - ${TOKEN_MS}, "at", now)
+redis.call("pexpire", KEYS[1], ${WINDOW_MS})
 return 1`;
 
-/** @param {import("lockstep").Request} request */
+/**
+ * The work that the limit protects. Leave it empty if your route does
+ * that work after `handle` has returned 200.
+ * @param {string} key
+ */
+const doWork = (key) => db.get(key); // replace with your own work
+
+/**
+ * Counts a call by the user `key`, and returns its HTTP status.
+ * @param {{key: string}} request
+ */
 export async function handle({ key }) {
   const admitted = redis.eval(ADMIT, { keys: [`rate:${key}`] });
   if (!(await failOpen(admitted))) return 429;
-  await db.get(key); // the work that the limit protects
+  await doWork(key);
   return 200;
 }
 

@@ -13,16 +13,23 @@ await client.connect();
 
 // part tick
 
+// Suits any schedule on whole minutes, from 5 s early to 55 s late.
+// The minute is not a setting: keep it for an hourly or daily job.
+const currentTick = () =>
+  new Date(Math.floor((Date.now() + 5000) / 60_000) * 60_000);
+
 /**
  * Claims the tick that was scheduled for `due`. The key is never
- * released: it records that the tick is taken.
+ * released: it records that the tick is taken. Pass `due` if the
+ * schedule has seconds, or if a process can start over 55 s late.
  * @param {Client} client
  * @param {string} job
- * @param {Date} due
+ * @param {Date} [due] the scheduled time, not the clock's reading
  */
-export async function claimTick(client, job, due) {
+export async function claimTick(client, job, due = currentTick()) {
   if (isNaN(due.getTime())) throw new Error("due is not a valid time");
-  const key = `cron:${job}:${due.getTime()}`;
+  const tick = Math.floor(due.getTime() / 1000) * 1000; // whole seconds
+  const key = `cron:${job}:${tick}`;
   const token = randomUUID();
   const isOurs = async () => (await client.get(key)) === token;
   try {
@@ -49,11 +56,12 @@ return 0`;
 
 /** @type {Map<AbortController, Promise<unknown>>} */
 const jobs = new Map();
+let listening = false;
 let stopping = false;
 
 // part shutdown
 
-process.on("SIGTERM", async () => {
+async function onSigterm() { // the first runLocked installs this
   stopping = true;
   // One job's error must not cut the cleanup of the others short.
   process.on("uncaughtException", (err) => console.error(err));
@@ -61,7 +69,7 @@ process.on("SIGTERM", async () => {
   for (const stop of jobs.keys()) stop.abort();
   await Promise.allSettled(jobs.values());
   process.exit(143); // Await your other shutdown steps before this.
-});
+}
 
 /**
  * @param {Client} client
@@ -112,12 +120,15 @@ function keepRenewing(client, args, stop) {
 
 /**
  * Runs work(signal) under the lock, unless it is held. SIGTERM or a
- * lost lock aborts the signal, and the work must then return.
+ * lost lock aborts the signal, and the work must then return. The
+ * first call installs a SIGTERM handler, which ends the process.
  * @param {Client} client
  * @param {string} key
  * @param {(signal: AbortSignal) => Promise<unknown>} work
  */
 export async function runLocked(client, key, work) {
+  if (!listening) process.on("SIGTERM", onSigterm);
+  listening = true;
   // Yield, or a caller's loop would keep the other jobs from ending.
   if (stopping) return new Promise((resolve) => setImmediate(resolve));
   const stop = new AbortController();
@@ -128,10 +139,11 @@ export async function runLocked(client, key, work) {
 
 // part usage
 
-// The scheduler passes the tick, as in 2026-01-01T09:00:00Z. Without
-// it, use the latest tick, which is right from 5 s early to 55 s late.
-const latest = Math.floor((Date.now() + 5000) / 60_000) * 60_000;
-const due = new Date(process.env.SCHEDULED_AT || latest);
+// An example that runs one tick and exits. In a service, delete from
+// here to the end, and call claimTick(client, "digest") on each tick.
+// The scheduler passes the tick if it can, as in 2026-01-01T09:00:00Z.
+const { SCHEDULED_AT } = process.env;
+const due = SCHEDULED_AT ? new Date(SCHEDULED_AT) : undefined;
 if (await claimTick(client, "digest", due)) {
   console.log("acquired"); // Do the work here.
 }

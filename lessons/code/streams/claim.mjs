@@ -1,8 +1,13 @@
 // part setup
-import { db, id } from "lockstep"; // replace with your own
 import { createClient } from "redis";
 
-const MIN_IDLE_MS = 500; // in production, well above the slowest job
+// Only the simulator has this module. Put your own effect in apply, and
+// replace the import with:
+//   const id = crypto.randomUUID(); // this worker's name in the group
+import { db, id } from "lockstep";
+
+// Keep this well above your slowest job.
+const MIN_IDLE_MS = 500; // in production, use 60_000
 
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
@@ -10,21 +15,30 @@ await redis.connect();
 // end
 
 // part produce
-/** @param {import("lockstep").Request} request */
+/**
+ * Sends an order's ID to the workers, as in handle({ value: 42 }).
+ * @param {{value: string | number}} request
+ */
 export async function handle({ value }) {
+  if (typeof value !== "string" && !Number.isFinite(value)) {
+    throw new TypeError("value must be an order ID (string or number)");
+  }
   return redis.xAdd("orders", "*", { order: String(value) });
 }
 // end
 
 // part apply
-/** @param {string} order */
+// Replace this with your own effect, which must throw if it fails.
+/** @param {string} order the order's ID */
 async function apply(order) {
   await db.insert(order);
 }
 // end
 
 // part consume
-async function consume() {
+const BLOCK_MS = 200; // how long a read waits for a new entry
+
+export async function consume() {
   // A blocking read holds up its connection, so open a second one.
   const worker = redis.duplicate().on("error", console.error);
   await worker.connect();
@@ -41,7 +55,7 @@ async function consume() {
     /** @type {any} node-redis does not type this reply */
     const fresh = idle.messages[0] ? null : await worker.xReadGroup(
       "billing", id, { key: "orders", id: ">" },
-      { COUNT: 1, BLOCK: 200 });
+      { COUNT: 1, BLOCK: BLOCK_MS });
     const entry = idle.messages[0] ?? fresh?.[0].messages[0];
     if (!entry) continue;
     await apply(entry.message.order);
@@ -50,5 +64,6 @@ async function consume() {
 }
 // end
 
-// A accepts the orders, and the other clients are workers.
+// In the simulator, `id` names the client, and all but A are workers.
+// Delete this line, and call consume() once in each worker process.
 if (id !== "A") consume();

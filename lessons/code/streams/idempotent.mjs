@@ -1,9 +1,15 @@
 // part setup
-import { db, id, sleep } from "lockstep"; // replace with your own
 import { createClient } from "redis";
 
-const MIN_IDLE_MS = 500; // in production, well above the slowest job
-const MAX_DELIVERIES = 5;
+// Only the simulator has this module. Put your own effect in apply, and
+// replace the import with:
+//   import { setTimeout as sleep } from "node:timers/promises";
+//   const id = crypto.randomUUID(); // this worker's name in the group
+import { db, id, sleep } from "lockstep";
+
+// Keep this well above your slowest job. It is also the retry delay.
+const MIN_IDLE_MS = 500; // in production, use 60_000
+const MAX_DELIVERIES = 20;
 
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
@@ -11,16 +17,24 @@ await redis.connect();
 // end
 
 // part produce
-/** @param {import("lockstep").Request} request */
+/**
+ * Sends an order's ID to the workers, as in handle({ value: 42 }).
+ * @param {{value: string | number}} request
+ */
 export async function handle({ value }) {
+  if (typeof value !== "string" && !Number.isFinite(value)) {
+    throw new TypeError("value must be an order ID (string or number)");
+  }
   return redis.xAdd("orders", "*", { order: String(value) });
 }
 // end
 
 // part apply
-/** @param {string} order */
+// Replace this with your own effect, which must throw if it fails.
+/** @param {string} order the order's ID */
 async function apply(order) {
-  // Commits the effect and the order ID together, or neither.
+  // Commits the effect and the order ID together, or neither, as in
+  // INSERT … ON CONFLICT (order_id) DO NOTHING.
   await db.insert(order, { unique: order });
 }
 // end
@@ -48,6 +62,9 @@ async function deliver({ id, message }) {
 // end
 
 // part consume
+const BLOCK_MS = 200; // how long a read waits for a new entry
+const RESTART_MS = 1000;
+
 async function poll() {
   await worker
     .xGroupCreate("orders", "billing", "0", { MKSTREAM: true })
@@ -65,21 +82,22 @@ async function poll() {
     /** @type {any} node-redis does not type this reply */
     const fresh = await worker.xReadGroup(
       "billing", id, { key: "orders", id: ">" },
-      { COUNT: 1, BLOCK: abandoned ? undefined : 200 });
+      { COUNT: 1, BLOCK: abandoned ? undefined : BLOCK_MS });
     if (fresh) await deliver(fresh[0].messages[0]);
   }
 }
 
 // Call this once in each worker process.
-async function consume() {
+export async function consume() {
   await worker.connect();
   for (;;) {
     // After a Redis error, start over: the group may be gone too.
     await poll().catch(console.error);
-    await sleep(1000);
+    await sleep(RESTART_MS);
   }
 }
 // end
 
-// A accepts the orders, and the other clients are workers.
+// In the simulator, `id` names the client, and all but A are workers.
+// Delete this line, and call consume() once in each worker process.
 if (id !== "A") consume();

@@ -1,6 +1,9 @@
 // part setup
-import { db, id } from "lockstep"; // replace with your own
 import { createClient } from "redis";
+
+// Only the simulator has this module. Put your own effect in apply, and
+// delete the import.
+import { db, id } from "lockstep";
 
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
@@ -8,20 +11,33 @@ await redis.connect();
 // end
 
 // part pubsub
-/** @param {import("lockstep").Request} request */
+/**
+ * Sends an order's ID to the workers, as in handle({ value: 42 }).
+ * @param {{value: string | number}} request
+ */
 export async function handle({ value }) {
+  if (typeof value !== "string" && !Number.isFinite(value)) {
+    throw new TypeError("value must be an order ID (string or number)");
+  }
   // Resolves to the number of subscribers that it was sent to.
   return redis.publish("orders", String(value));
 }
 
-async function consume() {
+// Replace this with your own effect.
+/** @param {string} order the order's ID */
+async function apply(order) {
+  await db.insert(order);
+}
+
+export async function consume() {
   const worker = redis.duplicate().on("error", console.error);
   await worker.connect();
   await worker.subscribe("orders", (order) => {
-    db.insert(order).catch(console.error);
+    apply(order).catch(console.error);
   });
 }
 // end
 
-// A accepts the orders, and the other clients are workers.
+// In the simulator, `id` names the client, and all but A are workers.
+// Delete this line, and call consume() once in each worker process.
 if (id !== "A") consume();

@@ -9,7 +9,7 @@ await redis.connect();
 
 // Stores a row unless the cache has the same or a newer version.
 const STORE = `
-local cached = tonumber(redis.call("hget", KEYS[1], "version") or 0)
+local cached = tonumber(redis.call("hget", KEYS[1], "version") or -1)
 if tonumber(ARGV[2]) <= cached then return 0 end
 redis.call("hset", KEYS[1], "value", ARGV[1], "version", ARGV[2])
 redis.call("expire", KEYS[1], 5)

@@ -21,7 +21,7 @@ func TestCrashesThatNoCacheSurvives(t *testing.T) {
 		blamed                            bool
 	}{
 		{"a waiter crashes", correct, "900ms", trace.AnswerMissing, false},
-		{"the lock never expires", edited(", PX: 1000", "", "attempt < 100", ""), "900ms", trace.AnswerMissing, true},
+		{"the lock never expires", edited(", PX: LOCK_TTL_MS", "", "attempt < MAX_ATTEMPTS", ""), "900ms", trace.AnswerMissing, true},
 		{"the next holder crashes too", correct, "1200ms", trace.LoadTotal, false},
 		{"each rebuild queries twice", edited("const row", "await db.get(key); const row"), "1200ms", trace.LoadTotal, true},
 	} {

@@ -41,6 +41,7 @@ func TestCodeCopiedFromALessonRuns(t *testing.T) {
 		"cache-aside/stop-stale-set":       {handler, part("cache-aside/lease.mjs", "script") + part("cache-aside/lease.mjs", "handle") + unused},
 		"cache-stampede/stop-the-stampede": {handler, part("cache-stampede/lock.mjs", "handle") + unused},
 		"rate-limiting/write-limiter":      {handler, part("rate-limiting/sliding-log.mjs", "handle") + unused, "failOpen(admitted)", "admitted"},
+		"write-through/order-the-stores":   {handler, part("write-through/versioned.mjs", "script") + copied("code/write-through/versioned.mjs", "async function store", "// end") + unused},
 	} {
 		x := exerciseNamed(name)
 		if r := must(c.grader.GradeCheck(t.Context(), c.play, x.Checks[0], edited(t, x.Starter, edits))); !r.Passed {

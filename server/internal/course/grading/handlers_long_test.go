@@ -71,6 +71,13 @@ func TestHandlers(t *testing.T) {
 	}
 }
 
+// The sample must keep retrying through the outage of its lesson's exercise.
+func TestIdempotentConsumerPassesItsExercise(t *testing.T) {
+	c := loadCourse(t)
+	sample := answerFile{source: string(must(lessons.FS.ReadFile("code/streams/idempotent.mjs")))}
+	testCorrectAnswer(t, c.play, c.phrases["en"], exerciseNamed("streams/bill-once"), sample, nil)
+}
+
 func testAnswers(t *testing.T, play grading.Player, phrases map[string]phrase.Catalog, x *lesson.Exercise, folder string) {
 	for i, check := range x.Checks {
 		if slices.ContainsFunc(check.Run.Actions, func(a run.Action) bool {
