@@ -10,6 +10,7 @@ import (
 
 	"lockstep/lessons"
 	"lockstep/server/lesson"
+	"lockstep/sim/lock"
 	"lockstep/web/phrase"
 )
 
@@ -32,17 +33,19 @@ func TestSignpostsLeadToBuiltInLessons(t *testing.T) {
 }
 
 func TestFixLinksLeadToOpenSections(t *testing.T) {
-	s := newCourseRooms(t).site
-	fixLink := regexp.MustCompile(`"symptom-fix" href="([^"#]+)#([^"]+)"`)
+	course, err := lesson.Load(lessons.FS, lesson.Options{BuiltIn: lessons.FS, Source: lock.Source, Defer: &lesson.Deferral{}})
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, lang := range phrase.Languages {
-		links := fixLink.FindAllStringSubmatch(get(s, "/"+lang+"/").Body.String(), -1)
-		if len(links) != len(symptoms) {
-			t.Errorf("%s: %d symptoms have a fix, want %d", lang, len(links), len(symptoms))
-		}
-		for _, m := range links {
-			before, _, found := strings.Cut(get(s, "/"+lang+"/"+m[1]).Body.String(), `<h2 id="`+m[2]+`"`)
+		for _, s := range symptoms {
+			l, ok := course.Lesson(lang, s.FixSlug)
+			if !ok {
+				t.Fatalf("%s: no lesson %s", lang, s.FixSlug)
+			}
+			before, _, found := strings.Cut(string(l.Body), `<h2 id="`+s.FixHeading+`"`)
 			if !found || strings.Count(before, "<details") != strings.Count(before, "</details>") {
-				t.Errorf("%s/%s#%s is missing or folded", lang, m[1], m[2])
+				t.Errorf("%s: #%s is missing or folded", l.File, s.FixHeading)
 			}
 		}
 	}
