@@ -33,9 +33,9 @@ var moduleSubmissions = []submission{
 
 	wrong("no renewal", 1, "redis.eval", "", "ttl / 4", "ttl * 4"),
 	wrong("no waiting", 1, "", "did not try again", "wait = 60_000", "wait = 0"),
-	wrong("a task that gets no token", 1, "job.", "token", moduleTask, "task({ signal: lost.signal })"),
+	wrong("a task that gets no token", 1, "(no line)", "token", moduleTask, "task({ signal: lost.signal })"),
 	wrong("a token that falls", 2, "ACQUIRE", "token", moduleCounter, `return 100 - redis.call("incr", KEYS[2])`),
-	wrong("no abort", 3, "enter(", "lost A’s key", `lost.abort(new Error("lock lost"))`, "{}"),
+	wrong("no abort", 3, "(no line)", "lost A’s key", `lost.abort(new Error("lock lost"))`, "{}"),
 	wrong("a longer first TTL", 4, "ACQUIRE", "instead of 3", `"PX", ARGV[2]`, `"PX", 5000`),
 	wrong("EXPIRE in milliseconds", 4, "RENEW", "take seconds", "pexpire", "expire"),
 
@@ -55,7 +55,7 @@ var moduleSubmissions = []submission{
 
 	wrong("a constant token", 8, "redis.eval", "token", moduleCounter, "return 1"),
 	wrong("a token from a second command", 8, "redis.incr", "separate steps", moduleCounter, "return 1", "task({ fence,", "task({ fence: await redis.incr(keys[1]),"),
-	wrong("a token from the clock", 8, "fence", "clock", "task({ fence,", "task({ fence: Date.now(),"),
+	wrong("a token from the clock", 8, "(no line)", "clock", "task({ fence,", "task({ fence: Date.now(),"),
 	wrong("a counter that expires", 8, "ACQUIRE", "starts again", moduleCounter, `local n = redis.call("incr", KEYS[2]) redis.call("expire", KEYS[2], 3600) return n`),
 
 	wrong("one watchdog for the process", 9, "", "its own timers", "let watchdog, done", "let done", moduleStart, "let watchdog;\n"+moduleStart),
