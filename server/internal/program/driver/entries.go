@@ -38,13 +38,21 @@ func (p *Plan) OtherEntries(acquiring []string) (entries []Entry, err error) {
 		if !isEntry || seen[f.ID] || p.accountsFor(t) {
 			continue
 		}
+		seen[f.ID] = true
 		entry := Entry{Name: t.label(), Line: f.Line}
 		if isPlainLock && len(p.Paths)+len(entries) < MaxPaths && !t.isMiddleware() {
-			if entry.Paths, entry.Flaw, err = g.driveEntry(t); err != nil {
+			c, err := g.drive(t, guess{})
+			if err != nil {
+				return nil, err
+			}
+			if c.isNodeHelper(g.paths) {
+				continue
+			}
+			if entry.Paths, entry.Flaw, err = g.judgeEntry(c); err != nil {
 				return nil, err
 			}
 		}
-		seen[f.ID], entries = true, append(entries, entry)
+		entries = append(entries, entry)
 	}
 	return entries, nil
 }
@@ -62,12 +70,8 @@ func (p *Plan) accountsFor(t target) bool {
 	return called || explained
 }
 
-// driveEntry returns [Entry.Paths] and [Entry.Flaw].
-func (g *generator) driveEntry(t target) (paths []*Result, flaw *Refusal, err error) {
-	c, err := g.drive(t, guess{})
-	if err != nil {
-		return nil, nil, err
-	}
+// judgeEntry returns [Entry.Paths] and [Entry.Flaw].
+func (g *generator) judgeEntry(c *candidate) (paths []*Result, flaw *Refusal, err error) {
 	expiredFirst := c.presented && !c.released && !c.plausibleTTL()
 	// Anything else may be a business function or a reader, or have another release function.
 	cycles := c.workedUnderLock() && (c.releasedAfterWork() || expiredFirst || c.runsWork())

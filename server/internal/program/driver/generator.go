@@ -113,6 +113,7 @@ func (g *generator) generate() (*Plan, error) {
 	if err := g.search(targets); err != nil {
 		return nil, err
 	}
+	g.tried = slices.DeleteFunc(slices.Clone(g.tried), func(c *candidate) bool { return c.isNodeHelper(g.tried) })
 	if err := g.searchElections(); err != nil {
 		return nil, err
 	}
@@ -239,7 +240,7 @@ func (g *generator) redundant(t target) bool {
 		onlyForwards := f.Forwards && t.style == c.style && len(c.switches) == 0 && !c.acquire.Private
 		// Two functions that forward to one are often its read and write sides.
 		passesOn := onlyForwards || !t.named && t.style == pairStyle
-		return usable && reaches(f, c.acquire.Name) && f.Name != c.acquire.Name && passesOn
+		return usable && reaches(f, c.acquire.Name) && f.Name != c.acquire.Name && passesOn && !c.asksOneOfSeveralNodes()
 	})
 }
 

@@ -123,6 +123,9 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 	budget := maxReleaseTrials
 	c.fullKey = c.key
 	for _, f := range g.releaseFunctions(c.draft) {
+		if g.options.Release == "" && c.spansMoreNodesThan(f.function) {
+			continue
+		}
 		named := vocabulary.Release.Matches(f.function.Name) || g.options.Release != "" || f.function == c.closingHook() || c.isElection()
 		calls := c.heldCalls(f)
 		noBetter := works != nil && (len(calls) == 0 || !c.passesToken(calls[0].code))

@@ -63,6 +63,8 @@ type trial struct {
 	keys       []string       // every key that the holder used
 	counters   []string       // the other keys that it set to 1 before its work
 	ttl        trace.Duration // the key's TTL; 0 or less if it has none
+	nodes      []trace.NodeID // those on which the holder stored the key
+	dialed     int            // the nodes to which a client connected
 	commands   int            // the holder's commands that used a key or failed
 
 	// These follow the driver's call of a function that may renew the lock, or else the entry.
@@ -106,6 +108,9 @@ func observe(events []trace.Event) *trial {
 	o := &observer{trial: &trial{}, History: history.New(), reports: make(map[string]*trace.Event)}
 	for i := range events {
 		o.Add(&events[i])
+		for _, client := range events[i].Clients {
+			o.dialed = max(o.dialed, len(client.Nodes))
+		}
 	}
 	o.dropSetupWrites(events)
 	o.findHolder()
@@ -299,6 +304,9 @@ func (o *observer) readCommands() {
 		for _, f := range c.Effects {
 			if !slices.Contains(o.keys, f.After.Name) {
 				o.keys = append(o.keys, f.After.Name)
+			}
+			if f.After.Name == o.key && f.Stored() && !slices.Contains(o.nodes, f.Node) {
+				o.nodes = append(o.nodes, f.Node)
 			}
 			if !later && f.Created() && f.After.Name != o.key && f.After.Value == "1" {
 				o.counters = append(o.counters, f.After.Name)

@@ -132,7 +132,7 @@ func (g *generator) renewals(c *candidate) ([]*candidate, error) {
 func (g *generator) mayRenew(c *candidate, h heldFunction) bool {
 	f := h.function
 	hasOtherJob := stopName.Matches(f.Name) || queryName.Matches(c.ownWords(f.Name))
-	uncallable := f.ID == 0 || f.Private || c.isElection()
+	uncallable := f.ID == 0 || f.Private || c.isElection() || c.spansMoreNodesThan(f)
 	isWrapper := len(workSlots(f)) > 0 && !vocabulary.Renew.Matches(f.Name)
 	switch {
 	case uncallable || (!g.all && !usesTimer(f)) || hasOtherJob:
