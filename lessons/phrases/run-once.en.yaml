@@ -21,6 +21,7 @@ verdict.cause.tick-late: "{who} paused for {for} at {t}, and reached the tick la
 verdict.open.tick-keys: "A key per tick must depend only on the job and its scheduled time."
 verdict.open.tick: "A lock only prevents overlap. To run a tick once, keep a key until every client has tried."
 check.skip.tick-key: "The key names a scheduled time, so it is meant to stay until it expires."
+check.skip.current-second: "The key changes every second, so a client that starts a second later gets its own lock. Use a fixed key, or the job’s scheduled time."
 check.limit.repeated-tick: "If this is a scheduled job, a late client runs the same tick again once {command} has deleted the key. Use a key per tick and let it expire."
 scene.kind-cron: "cron job, last tick: {value}"
 scene.never-run: "none"

@@ -21,6 +21,7 @@ verdict.cause.tick-late: "{who} terjeda selama {for} pada {t}, lalu lewat sampai
 verdict.open.tick-keys: "Key bagi setiap tick mesti bergantung hanya pada tugas dan masa jadualnya."
 verdict.open.tick: "Kunci hanya menghalang pertindihan. Supaya tick dijalankan sekali, kekalkan key sehingga semua klien selesai mencuba."
 check.skip.tick-key: "Nama key mengandungi masa jadual, jadi ia sepatutnya kekal hingga luput."
+check.skip.current-second: "Key berubah setiap saat, jadi klien yang bermula sesaat kemudian mendapat kuncinya sendiri. Gunakan key yang tetap, atau masa jadual tugas itu."
 check.limit.repeated-tick: "Jika ini tugas berjadual, klien yang lewat menjalankan tick yang sama sekali lagi selepas {command} memadam key. Gunakan satu key bagi setiap tick dan biarkan ia luput."
 scene.kind-cron: "tugas cron, tick terakhir: {value}"
 scene.never-run: "tiada"

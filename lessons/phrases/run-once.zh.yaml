@@ -21,6 +21,7 @@ verdict.cause.tick-late: "{who} 在 {t} 时停顿了 {for}，处理这个周期�
 verdict.open.tick-keys: "每个周期的键只能由任务和计划时间决定。"
 verdict.open.tick: "锁只能防止同时执行。要让每个周期只执行一次，键必须保留到所有客户端都尝试过为止。"
 check.skip.tick-key: "键名包含计划时间，本就应保留到过期。"
+check.skip.current-second: "键名每秒都在变，晚一秒启动的客户端会拿到另一把锁。请使用固定的键，或任务的计划时间。"
 check.limit.repeated-tick: "如果这是定时任务，{command} 删除键之后，晚到的客户端会重复执行同一个周期。应为每个周期使用单独的键，并让它自然过期。"
 scene.kind-cron: "cron 任务，最近的周期：{value}"
 scene.never-run: "无"

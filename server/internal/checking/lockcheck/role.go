@@ -76,7 +76,7 @@ func (c *checker) probeRoles() []result {
 	if results = append(results, c.playOtherProbes()...); stopper(results) != nil {
 		return results
 	}
-	if results = slices.Concat(results, c.judgeSweeps(), c.probeOtherLeases()); stopper(results) != nil {
+	if results = slices.Concat(results, c.judgeSweeps(), c.probeTickLength(), c.probeOtherLeases()); stopper(results) != nil {
 		return results
 	}
 	return append(results, c.probeReaders()...)

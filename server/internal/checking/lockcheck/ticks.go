@@ -42,6 +42,31 @@ func (c *checker) namesTick(key string) bool {
 	})
 }
 
+// probeTickLength withholds the pass for a key that names the current second instead of a scheduled
+// time: the rivals of other probes arrive within that second. A rounded time may also change from
+// one second to the next, but not twice in a row.
+func (c *checker) probeTickLength() []result {
+	if !c.keyNamesTick() {
+		return nil
+	}
+	next := c.tickKeysAfter(trace.Second)
+	if slices.Contains(next, c.keys[0]) || slices.Equal(next, c.tickKeysAfter(2*trace.Second)) {
+		return nil
+	}
+	return []result{skip(MutualExclusion, text("skip.current-second"))}
+}
+
+// tickKeysAfter returns the keys with a time in their name that A writes before its work, if it arrives d later.
+func (c *checker) tickKeysAfter(d trace.Duration) (keys []string) {
+	h := c.playAlone(c.cluster, role{id: c.subject, arrive: c.origin.Add(d)})
+	if s := h.section(c.subject); s != nil {
+		for _, cmd := range h.changes(c.subject, moment{}, s.enter) {
+			keys = append(keys, filter(cmd.changed, c.namesTick)...)
+		}
+	}
+	return keys
+}
+
 // probeNextTick lets A work across midnight, when every schedule has a tick, and starts a rival
 // just after it. A key that stays is meant to allow each tick once, so that is no finding.
 func (c *checker) probeNextTick() []result {
