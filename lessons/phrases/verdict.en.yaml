@@ -96,7 +96,6 @@ verdict.then: "At {t}, {what}"
 verdict.intact: "No writes conflicted in this run."
 verdict.no-token: "{resource} rejects every write that has no token. A fencing guard works only if the lock also issues tokens."
 verdict.expired: "The key did not expire until {t}."
-verdict.retried: "Retrying cost {who} {for}."
 
 verdict.cause.node-clock: "The clock on {nodes} jumped {offset} at {t}, so {who}’s key expired early."
 verdict.cause.node-clock.earlier: "The clock on {nodes} jumped {offset} at {t}."

@@ -96,7 +96,6 @@ verdict.then: "Pada {t}, {what}"
 verdict.intact: "Tiada penulisan bercanggah kali ini."
 verdict.no-token: "{resource} menolak setiap penulisan tanpa token. Semakan fencing hanya berguna jika kunci turut mengeluarkan token."
 verdict.expired: "Kunci itu hanya luput pada {t}."
-verdict.retried: "Cubaan semula melengahkan {who} selama {for}."
 
 verdict.cause.node-clock: "Jam {nodes} melompat {offset} pada {t}, maka kunci {who} luput awal."
 verdict.cause.node-clock.earlier: "Jam {nodes} melompat {offset} pada {t}."

@@ -96,7 +96,6 @@ verdict.then: "{t} 时，{what}"
 verdict.intact: "本次运行没有发生写冲突。"
 verdict.no-token: "{resource} 会拒绝所有不带令牌的写入。只有锁同时发放令牌，fencing 校验才有用。"
 verdict.expired: "这把锁直到 {t} 才过期。"
-verdict.retried: "{who} 因重试耗时 {for}。"
 
 verdict.cause.node-clock: "{nodes} 的时钟在 {t} 跳变 {offset}，{who} 的锁提前过期。"
 verdict.cause.node-clock.earlier: "{nodes} 的时钟在 {t} 跳变 {offset}。"

@@ -34,7 +34,7 @@ func TestHeadlinesLeadWithTheData(t *testing.T) {
 		{"holder-crash", "delayed 8.3 s", "The data is intact, but B was delayed 8.3 s.", "until 10 s"},
 		{"holder-crash lock.ttl=24h lock.retries=0", "gave up at 2 s", "Nothing was written, and B was locked out and gave up.", "until 24 h"},
 		{"setnx-forever", "blocked forever", "Nothing was written, and B is blocked forever.", "never expires"},
-		{"lost-reply", "ok, delayed 358 ms", "invoice-42 was charged exactly once.", "Retrying cost A 358 ms"},
+		{"lost-reply", "ok, delayed 358 ms", "invoice-42 was charged exactly once.", "in the critical section from 358 ms"},
 		{"paused-redlock clients.B.start=48h", "incomplete", "The run stopped before the outcome was known.", "48 virtual hours"},
 	} {
 		events := playWith(t, tt.run)
@@ -42,6 +42,13 @@ func TestHeadlinesLeadWithTheData(t *testing.T) {
 		if label := verdict.Label(english, v.Outcome, &why); label != tt.label || v.Headline != tt.headline || !strings.Contains(v.Why, tt.why) {
 			t.Errorf("%s:\ngot  %s | %s | %s\nwant %s | %s | %s", tt.run, label, v.Headline, v.Why, tt.label, tt.headline, tt.why)
 		}
+	}
+}
+
+// A client's longest wait for a free lock is only a part of what its retries cost.
+func TestAnOKRunPutsNoPriceOnRetries(t *testing.T) {
+	if got, want := verdict.Judge(catalog("en"), playWith(t, "split-vote")).Why, "A, B and C held the lock one at a time."; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -54,9 +54,6 @@ func (x *explainer) explainOK() {
 	}
 	x.addCauses(slices.DeleteFunc(because.NearMisses(x.events), x.stoppedAtExpiry), false)
 	x.addInterruptedWork()
-	if delay := x.why.Delay; delay.Who != "" {
-		x.say("verdict.retried", "who", delay.Who, "for", words.Rounded(x.phrases, delay.Duration()))
-	}
 	switch {
 	case len(gaveUp) > 0:
 		x.verdict.gaveUp = words.List(x.phrases, gaveUp)
