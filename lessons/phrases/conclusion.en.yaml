@@ -16,7 +16,7 @@ conclusion.closing.fenced: "Fencing rejects a late write. A payment or an email 
 conclusion.closing.fenced.link: "more"
 
 conclusion.longer: "The TTL is too short."
-conclusion.longer.failover: "Nothing can renew the lock during a failover."
+conclusion.longer.failover: "Nothing can renew the lock during a failover. In Redisson, set lockWatchdogTimeout, not a leaseTime."
 conclusion.longer.outlasted: "The work outlasts it."
 conclusion.longer.no-margin: "It leaves no margin."
 conclusion.longer.margin: "It leaves a margin of only {margin}."

@@ -14,7 +14,7 @@ conclusion.closing.fenced: "Token pagar menolak penulisan lewat. Pembayaran atau
 conclusion.closing.fenced.link: "perlindungan tambahan"
 
 conclusion.longer: "TTL terlalu pendek."
-conclusion.longer.failover: "Kunci tidak dapat diperbaharui semasa failover."
+conclusion.longer.failover: "Kunci tidak dapat diperbaharui semasa failover. Dalam Redisson, tetapkan lockWatchdogTimeout, bukan leaseTime."
 conclusion.longer.outlasted: "Kunci luput sebelum kerja selesai."
 conclusion.longer.no-margin: "Tiada lebihan masa langsung."
 conclusion.longer.margin: "Lebihan masanya hanya {margin}."

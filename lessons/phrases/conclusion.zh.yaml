@@ -14,7 +14,7 @@ conclusion.closing.fenced: "防护令牌会拒绝迟到的写入。支付或发�
 conclusion.closing.fenced.link: "其他保护"
 
 conclusion.longer: "TTL 太短。"
-conclusion.longer.failover: "故障转移期间无法续期。"
+conclusion.longer.failover: "故障转移期间无法续期。使用 Redisson 时，请设置 lockWatchdogTimeout，而不是 leaseTime。"
 conclusion.longer.outlasted: "业务还没执行完，锁就过期了。"
 conclusion.longer.no-margin: "没有留出任何余量。"
 conclusion.longer.margin: "余量只有 {margin}。"

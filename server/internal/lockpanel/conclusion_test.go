@@ -95,7 +95,7 @@ func TestTheWordsOfTheConclusion(t *testing.T) {
 		"setup=single ttl=5min work=5min":        "The TTL is too short. | It leaves no margin. If a timeout ends the job, a little above that timeout is enough. | Try 15 min",
 		"setup=single ttl=2 work=3 fencing=on":   "The TTL is too short. | The work outlasts it. If a timeout ends the job, a little above that timeout is enough. | Try 10 s",
 		"setup=single ttl=3 work=5 watchdog=on":  "The TTL is too short. | It leaves a margin of only 2 s. | Try 30 s",
-		"ttl=30 work=1h watchdog=on":             "The TTL is too short. | Nothing can renew the lock during a failover. The faults were not simulated. | Try 2 min",
+		"ttl=30 work=1h watchdog=on":             "The TTL is too short. | Nothing can renew the lock during a failover. In Redisson, set lockWatchdogTimeout, not a leaseTime. The faults were not simulated. | Try 2 min",
 		"setup=single ttl=45 work=1m renewal=30": "The lock is renewed too rarely. | If one renewal fails, the lock expires before the next. Renew after a third of the TTL. | Try every 15 s",
 		"setup=single ttl=60 work=10min":         "Renew this lock. | A TTL that fits this work would block others for 30 min after a crash. If you cannot renew, use 30 min. | Try a watchdog",
 		"setup=single ttl=1h work=5":             "A crash blocks others for 60 min. | Keep this TTL if the key also marks the job as done, covers time in a queue, or must outlast long pauses. | Try 5 min",
