@@ -26,7 +26,7 @@ check-output.private: "Pautan akan mendedahkan nilai --env. Tambah --web untuk m
 check-output.refusal-hint: "Untuk melihat langkah seterusnya bagi fail yang tidak disemak, semak fail itu sahaja. Untuk mengecualikannya, tambah --exclude."
 check-output.strict-hint: "--strict gagal kerana ada yang tidak disemak."
 check-output.driver.path: "Pemacu untuk {name}:"
-check-output.totals: "Ralat: {errors}, amaran: {warnings}, dibenarkan: {allowed}. Fail: {checked} disemak sepenuhnya, {incomplete} sebahagian, {unchecked} tidak disemak."
+check-output.totals: "Ralat: {errors}, amaran: {warnings}, dibenarkan: {allowed}. Fail: {checked} disemak, {incomplete} disemak sebahagian, {unchecked} tidak disemak."
 check-output.totals.searched: "{totals} Fail yang digeledah: {n}."
 check-output.searching: "Mencari kunci dalam {folder}…"
 check-output.progress: "Menyemak {n} daripada {total}: {file}"
@@ -45,3 +45,4 @@ check-output.missed-lock.package: "Fail ini nampaknya menggunakan kunci daripada
 check-output.others: "Pemanggil tanpa dapatan sendiri: {clean} disemak, {partial} disemak sebahagian, {unreached} tidak dicapai. Fail dengan penanda atau tanpa kunci: {none}. Tambah --verbose untuk menyenaraikannya."
 check-output.reasons-hint: "Tambah --verbose untuk melihat perkara yang tidak disemak dan sebabnya."
 check-output.lease-limit: "Tiada kunci dengan TTL yang tahan terhadap jeda yang melebihi TTL itu. Token pagar (fencing token) melindungi data dalam keadaan itu."
+check-output.no-proof: "Lockstep hanya mencuba sebahagian panggilan dan kegagalan, jadi kunci yang lulus masih boleh gagal dalam penggunaan biasa."

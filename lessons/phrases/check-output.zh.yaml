@@ -26,7 +26,7 @@ check-output.private: "链接会暴露 --env 的值。加上 --web 即可观看�
 check-output.refusal-hint: "对于未检查的文件，单独检查它即可看到下一步该怎么做；加上 --exclude 可将其排除。"
 check-output.strict-hint: "存在未检查的内容，因此 --strict 判定为失败。"
 check-output.driver.path: "{name} 的驱动代码："
-check-output.totals: "错误 {errors} 个，警告 {warnings} 个，已豁免 {allowed} 个。文件：{checked} 个已完整检查，{incomplete} 个部分检查，{unchecked} 个未检查。"
+check-output.totals: "错误 {errors} 个，警告 {warnings} 个，已豁免 {allowed} 个。文件：{checked} 个已检查，{incomplete} 个部分检查，{unchecked} 个未检查。"
 check-output.totals.searched: "{totals}共搜索 {n} 个文件。"
 check-output.searching: "正在 {folder} 中查找锁…"
 check-output.progress: "正在检查（{n}/{total}）：{file}"
@@ -45,3 +45,4 @@ check-output.missed-lock.package: "这个文件似乎使用了某个依赖包中
 check-output.others: "自身未发现问题的调用方：{clean} 个已检查，{partial} 个部分检查，{unreached} 个未执行到。只有标记或没有锁的文件：{none} 个。加上 --verbose 可列出这些文件。"
 check-output.reasons-hint: "加上 --verbose 可查看哪些内容未检查及其原因。"
 check-output.lease-limit: "任何带过期时间的锁都挡不住比过期时间更长的停顿。这种情况要靠防护令牌保护数据。"
+check-output.no-proof: "Lockstep 只尝试部分调用方式和故障，通过检查的锁在日常使用中仍可能出错。"

@@ -45,5 +45,6 @@ editor.instead.driver.assume.client: "The Redis client is {package}, judging by 
 editor.instead.driver.assume.legacy: "The code looks written for node-redis 3, and no package.json says otherwise. A later version would silently drop NX from these arguments."
 editor.instead.driver.assume.variables: "The lock needs environment variables, so the driver sets {names}. To use your own values, edit the driver."
 editor.instead.driver.refuse.no-lock: "No lock was found. Define a function such as acquire() or withLock(), or call await work() from the lockstep module while holding the lock."
-editor.instead.driver.refuse.client: "The calls in {function}() fit none of the Redis clients that Lockstep tried ({error}). Create the client in your code or in the driver."
+editor.instead.driver.refuse.client: "The calls in {function}() fit none of the Redis clients that Lockstep tried ({error}). Create the client in your code or in the driver. If the lock uses your own Redis service, run lockstep check on the project."
+editor.instead.driver.refuse.missing: "The lock depends on {name}, which the editor cannot find. Define it in the code or in the driver, or run lockstep check on the project."
 editor.instead.driver.inline.refuse.client: "{function} sends its commands to something that is missing. A plain Redis client in its place ignores an option or sets no TTL, which may not be the lock’s fault. Add the missing code."

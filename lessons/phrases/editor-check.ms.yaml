@@ -45,5 +45,6 @@ editor.instead.driver.assume.client: "Berdasarkan panggilannya, klien Redis iala
 editor.instead.driver.assume.legacy: "Kod ini nampaknya ditulis untuk node-redis 3, dan tiada package.json yang menyatakan sebaliknya. Versi lebih baharu menggugurkan NX daripada argumen ini tanpa amaran."
 editor.instead.driver.assume.variables: "Kunci ini memerlukan pemboleh ubah persekitaran, jadi pemacu menetapkan {names}. Sunting pemacu untuk memberikan nilai anda sendiri."
 editor.instead.driver.refuse.no-lock: "Tiada kunci ditemui. Takrifkan fungsi seperti acquire() atau withLock(), atau panggil await work() daripada modul lockstep semasa memegang kunci."
-editor.instead.driver.refuse.client: "Panggilan dalam {function}() tidak sepadan dengan mana-mana klien Redis yang dicuba oleh Lockstep ({error}). Cipta klien dalam kod anda atau dalam pemacu."
+editor.instead.driver.refuse.client: "Panggilan dalam {function}() tidak sepadan dengan mana-mana klien Redis yang dicuba oleh Lockstep ({error}). Cipta klien dalam kod anda atau dalam pemacu. Jika kunci ini menggunakan servis Redis anda sendiri, jalankan lockstep check pada projek itu."
+editor.instead.driver.refuse.missing: "Kunci ini memerlukan {name}, yang tidak ditemui oleh editor. Takrifkannya dalam kod atau dalam pemacu, atau jalankan lockstep check pada projek itu."
 editor.instead.driver.inline.refuse.client: "{function} menghantar perintah kepada objek yang tiada. Klien Redis biasa yang menggantikannya mengabaikan satu pilihan atau tidak menetapkan TTL, dan itu mungkin bukan salah kunci. Tambah kod yang tiada."

@@ -45,5 +45,6 @@ editor.instead.driver.assume.client: "根据调用方式推断，Redis 客户端
 editor.instead.driver.assume.legacy: "代码看起来是为 node-redis 3 编写的，也没有 package.json 表明其他版本。更高的版本会静默丢弃这些参数中的 NX。"
 editor.instead.driver.assume.variables: "锁依赖环境变量，因此驱动代码设置了 {names}。如需使用自己的值，请修改驱动代码。"
 editor.instead.driver.refuse.no-lock: "未找到锁。请定义 acquire()、withLock() 之类的函数，或在持有锁期间调用 lockstep 模块的 await work()。"
-editor.instead.driver.refuse.client: "{function}() 中的调用不符合 Lockstep 尝试过的任何 Redis 客户端（{error}）。请在你的代码或驱动代码中创建客户端。"
+editor.instead.driver.refuse.client: "{function}() 中的调用不符合 Lockstep 尝试过的任何 Redis 客户端（{error}）。请在你的代码或驱动代码中创建客户端。如果锁用的是你自己封装的 Redis 服务，请对整个项目运行 lockstep check。"
+editor.instead.driver.refuse.missing: "锁依赖 {name}，但编辑器找不到它。请在代码或驱动代码中定义它，或对整个项目运行 lockstep check。"
 editor.instead.driver.inline.refuse.client: "{function} 把命令发给了一个缺失的对象。用普通 Redis 客户端代替它时，某个选项被忽略或者没有设置过期时间，这未必是锁的问题。请补上缺失的代码。"

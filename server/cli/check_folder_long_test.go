@@ -31,7 +31,7 @@ func TestCheckFolder(t *testing.T) {
 		"src/lock.js:5: error: A deletes B’s lock (owner-only-release)\n    4 |   if (!await",
 		"  > 5 |   try { await job() }",
 		"Callers with no finding of their own: 1 checked,",
-		"Errors: 1, warnings: 0, allowed: 0. Files checked: 2 fully, 0 in part, 0 not at all. Files searched: 4.\n",
+		"Errors: 1, warnings: 0, allowed: 0. Files: 2 checked, 0 checked in part, 0 not checked. Files searched: 4.\n",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the output lacks %q:\n%s", want, out)
@@ -57,7 +57,7 @@ func TestCheckFolderFailsIfNothingWasJudged(t *testing.T) {
 	source := readWriteScripts + classLock + strings.NewReplacer("id === 'R' || id === 'S'", "false", "{ shared }", "").Replace(classDriver)
 	t.Chdir(writeProject(t, map[string]string{"lock.js": source}))
 	expectOutput(t, []string{"check", "lock.js"}, 2, "0 requirements passed", "could not check any requirement")
-	expectOutput(t, []string{"check", "."}, 2, "0 fully, 0 in part, 1 not at all", "could not check the lock in lock.js")
+	expectOutput(t, []string{"check", "."}, 2, "0 checked, 0 checked in part, 1 not checked", "could not check the lock in lock.js")
 }
 
 func TestCheckFolderNamesTheCallerThatWasNotChecked(t *testing.T) {
@@ -82,7 +82,7 @@ func TestCheckFolderSetsAsideWhatShowedNoLock(t *testing.T) {
 	out = checkOutput(t, 1, append(args, "--strict")...)
 	want := "a.js: not checked: This file seems to use the lock in lock.js, but no run reached that lock."
 	if !strings.Contains(out, want) || !strings.Contains(out, "\n  The same applies to b.js.\n") || !strings.Contains(out, "marker or no lock: 1.") ||
-		strings.Contains(out, "seen.js") || !strings.Contains(out, "1 fully, 0 in part, 2 not at all") {
+		strings.Contains(out, "seen.js") || !strings.Contains(out, "1 checked, 0 checked in part, 2 not checked") {
 		t.Errorf("got:\n%s", out)
 	}
 	lines := strings.Split(checkOutput(t, 0, append(args, "--format", "json")...), "\n")

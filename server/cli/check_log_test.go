@@ -45,6 +45,17 @@ func TestCheckLog(t *testing.T) {
 	}
 }
 
+func TestCheckLogNamesTheBugsThatLookLikeAShortRecording(t *testing.T) {
+	t.Parallel()
+	const set = `1798901175.310217 [0 127.0.0.1:45248] "SET" "lock:7" "5b92fc8e525e4200"`
+	dir := writeProject(t, map[string]string{
+		"expired.log": set + ` "NX" "PX" "1000"` + "\n" + `1798901176.916793 [0 127.0.0.1:45256] "GET" "lock:7"` + "\n",
+		"no-nx.log":   set + "\n",
+	})
+	expectOutput(t, []string{"check", "--monitor", filepath.Join(dir, "expired.log"), "--key", "lock:*"}, 0, "the lock expired first")
+	expectOutput(t, []string{"check", "--monitor", filepath.Join(dir, "no-nx.log"), "--key", "lock:*"}, 2, "A plain SET, without NX")
+}
+
 func TestCheckLogFromStandardInput(t *testing.T) {
 	t.Parallel()
 	log, err := os.ReadFile(monitorLogs + "blind-renewal.log")

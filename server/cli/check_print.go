@@ -226,6 +226,9 @@ func (p *checkPrinter) text(root string) output.Text {
 func (p *checkPrinter) closingLines(text output.Text) (lines []string) {
 	some := func(test func(*output.Result) bool) bool { return slices.ContainsFunc(p.results, test) }
 	lines = text.Overview(p.results, p.dismissed)
+	if output.Passes(p.results...) {
+		lines = append(lines, text.Hint("no-proof"))
+	}
 	if !text.Verbose && !text.Serving && some(func(r *output.Result) bool {
 		return slices.ContainsFunc(r.Findings, func(f output.Finding) bool { return !f.Allowed })
 	}) {

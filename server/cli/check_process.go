@@ -213,6 +213,9 @@ func (p *processPrinter) print(result *output.Result, findings []lockcheck.Findi
 		p.printFinding(f)
 	}
 	lines := p.text.Conclusion(result)
+	if output.Passes(result) {
+		lines = append(lines, p.text.Hint("no-proof"))
+	}
 	if len(findings) > 0 && !p.command.Web {
 		lines = append(lines, "", p.text.Hint("process-web-hint"))
 	}

@@ -68,6 +68,23 @@ func TestCheckText(t *testing.T) {
 	}
 }
 
+func TestCheckSaysOnceThatAPassIsNoProof(t *testing.T) {
+	t.Parallel()
+	for _, tt := range []struct {
+		args         []string
+		status, want int
+	}{
+		{[]string{cleanLock, warnedLock}, 0, 1},
+		{[]string{cleanLock, buggyLock}, 1, 0},
+		{[]string{cleanLock, "--format", "json"}, 0, 0},
+		{[]string{"missing.js"}, 2, 0},
+	} {
+		if out := checkOutput(t, tt.status, tt.args...); strings.Count(out, "can still be broken") != tt.want {
+			t.Errorf("check %q should say it %d times:\n%s", tt.args, tt.want, out)
+		}
+	}
+}
+
 func testCheckJSONAndReplay(t *testing.T, s *testServer) {
 	dir := writeProject(t, map[string]string{
 		"main.js": "import {work} from 'lockstep'\nimport {withLock} from './lock.ts'\nawait withLock(work)",

@@ -152,6 +152,11 @@ func (r *Result) Unanswered() bool {
 	return r.Error != nil || (r.Acquisitions == 0 && len(r.Passed) == len(r.Trivial) && !slices.ContainsFunc(r.Findings, isError))
 }
 
+// Passes reports whether some result has a verdict, and none fails.
+func Passes(results ...*Result) bool {
+	return !slices.ContainsFunc(results, (*Result).Fails) && slices.ContainsFunc(results, func(r *Result) bool { return !r.Unanswered() })
+}
+
 // Incomplete reports whether some code, or a requirement that applies, was not checked.
 func (r *Result) Incomplete() bool {
 	return r.Error != nil || len(r.UncheckedCode) > 0 || slices.ContainsFunc(r.NotChecked, func(n NotChecked) bool { return !n.Inapplicable })
