@@ -6,12 +6,9 @@ import (
 	"lockstep/server/internal/program/outline"
 )
 
-// takesClient reports whether a function is given a single Redis client, or an object that holds one.
+// takesClient reports whether a function is given a single Redis client.
 func takesClient(f *outline.Function) bool {
-	return slices.ContainsFunc(f.Params, func(v *outline.Value) bool {
-		r := roleOf(v)
-		return r == clientRole || (r == dependencyRole && holdsClient(v))
-	})
+	return slices.ContainsFunc(f.Params, func(v *outline.Value) bool { return roleOf(v) == clientRole })
 }
 
 // spansMoreNodesThan reports whether the lock is held on several nodes, of which f is given only one.
