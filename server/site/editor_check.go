@@ -134,8 +134,8 @@ func (lc *lockChecker) describe(lang string, result *output.Result) *checkReport
 		report.Outcome = "incomplete"
 	}
 	report.Headline = c.Say("editor.outcome." + report.Outcome)
-	if report.Outcome == "clean" && len(result.Limits) > 0 {
-		report.Headline = c.Say("editor.outcome.clean.limits")
+	if output.Passes(result) {
+		report.Headline += " " + c.Say("check-output.no-proof")
 	}
 	for _, id := range lockcheck.FindingIDs {
 		report.Titles[id] = id.Title(c)

@@ -29,8 +29,8 @@ func (request programRequest) job(r *http.Request, base run.Run, permits int) ex
 	return exploreapi.Job{RemoteAddr: r.RemoteAddr, Program: edited.WholeProgram(), Driver: request.Driver, Permits: permits}
 }
 
-// withEditorAdvice returns catalogs in which editor.instead.KEY replaces KEY, whose advice names a
-// command-line flag.
+// withEditorAdvice returns catalogs in which editor.instead.KEY replaces KEY, whose advice suits only
+// the command line.
 func withEditorAdvice(phrases map[string]phrase.Catalog) map[string]phrase.Catalog {
 	adapted := make(map[string]phrase.Catalog)
 	for lang, catalog := range phrases {

@@ -4,6 +4,7 @@ package site
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"lockstep/server/internal/checking/lockcheck"
@@ -38,6 +39,25 @@ func TestEditorDrivesAModule(t *testing.T) {
 		}
 		if d := post("/en/code", programRequest{Link: failed.Run.Link}).Driver; d == nil || !d.Own || d.Source != own {
 			t.Errorf("%s: the link's own driver: %+v", path, d)
+		}
+	}
+}
+
+func TestEditorRefersAnInjectedServiceToTheCommand(t *testing.T) {
+	s := newCheckingSite(t)
+	const service = `import { Store } from './store';
+export class LockService {
+  constructor(private redis: Store) {}
+  async acquire(key: string) {
+    const owner = crypto.randomUUID();
+    return await this.redis.setIfAbsent(key, owner, 12000) ? owner : null;
+  }
+  async release(key: string, owner: string) { await this.redis.deleteIfEqual(key, owner); }
+}`
+	for _, source := range []string{service, strings.Replace(service, "setIfAbsent", "set", 1)} {
+		p := submit(t, s, "/en/check", programRequest{Source: &source}, http.StatusOK).Problem
+		if p == nil || !strings.Contains(p.Advice, "run lockstep check on the project") {
+			t.Errorf("problem %+v", p)
 		}
 	}
 }

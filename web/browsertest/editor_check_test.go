@@ -82,7 +82,7 @@ func TestEditorCheckJourney(t *testing.T) {
 	p.wait(codeMirrorJS + `.querySelector("[data-mark]") === null`)
 	p.checkAccessibility(axe)
 	p.enterOn("#program-check")
-	p.waitText("#check-status", "No bugs found. The faults listed below still break this lock.")
+	p.waitText("#check-status", "No bugs found. Lockstep tries only some calls and faults")
 	p.wait(`document.querySelector("#check-report #check-limits:not([hidden])") !== null`)
 	p.waitText("#check-fixed", "Only the owner can release the lock")
 	p.wait(`document.getElementById("check-stale").hidden && document.getElementById("check-findings").hidden`)
