@@ -20,6 +20,7 @@ import (
 type exerciseGrader struct {
 	grader  *grading.Grader
 	jobs    *jobqueue.Queue
+	awaits  *jobqueue.Queue // the searches for a missing await
 	library *scenario.Library
 	runs    Runs
 	phrases map[string]phrase.Catalog

@@ -5,16 +5,20 @@ import (
 	"errors"
 	"net/http"
 	"strconv"
+	"time"
 
 	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/course/awaitsearch"
 	"lockstep/server/internal/course/grading"
 )
 
+// maxAwaitTime limits a search together with its wait for a turn. docs/editor.md lists it.
+const maxAwaitTime = 5 * time.Minute
+
 var errNoAttempt = errors.New(`the search needs an exercise, its "source", and in "failed" the index of one of its checks`)
 
 // findAwait handles POST /LANG/missing-await, which the editor sends after a failed grade. The reply
-// has no await if there is none, or if the search was skipped or ran out of time.
+// has no await if there is none, or if the search ran out of time.
 func (g *exerciseGrader) findAwait(r *http.Request, x *editorView, request programRequest) (programReply, error) {
 	if x.Exercise == nil || request.Source == nil || request.Failed < 0 || request.Failed >= len(x.Exercise.Checks) {
 		return programReply{}, errNoAttempt
@@ -24,8 +28,10 @@ func (g *exerciseGrader) findAwait(r *http.Request, x *editorView, request progr
 		NewPlayer: func(ctx context.Context) grading.Player { return newPlayer(ctx, g.library, g.runs) },
 	}
 	key := jobqueue.NewKey("await", x.Exercise.Name(), strconv.Itoa(search.Failed), search.Source)
-	fix, err := jobqueue.DoIfSpare(r.Context(), g.jobs, key, search.Run)
-	if errors.Is(err, jobqueue.ErrSkipped) || errors.Is(err, context.DeadlineExceeded) {
+	ctx, cancel := context.WithTimeout(r.Context(), maxAwaitTime)
+	defer cancel()
+	fix, err := jobqueue.Do(ctx, g.awaits, key, search.Run)
+	if errors.Is(err, context.DeadlineExceeded) {
 		err = nil
 	}
 	return programReply{Source: search.Source, Await: fix}, err

@@ -23,7 +23,7 @@ func newFeatures(c *Config, layout *pageLayout, errors *errorPages) []feature {
 	cache := newPageCache() // one limit covers all the pages that have a stage
 	stage := newStageBuilder(c, layout)
 	jobs := jobqueue.New(runs.ProgramSlots()) // checks and exercises wait in the same queue
-	exercises := &exerciseGrader{grader: grading.NewGrader(c.Library, runs.ProgramSlots()), jobs: jobs, library: c.Library, runs: c.Runs, phrases: c.Phrases}
+	exercises := &exerciseGrader{grader: grading.NewGrader(c.Library, runs.ProgramSlots()), jobs: jobs, awaits: jobs.NewSerial(), library: c.Library, runs: c.Runs, phrases: c.Phrases}
 	content := &roomContent{course: c.Course, talks: c.Talks, library: c.Library, phrases: c.Phrases, stage: stage, log: c.Log}
 	inRooms, loader := roomFeatures(c, layout, errors, csrf, stage, cache, content)
 	return slices.Concat(

@@ -36,8 +36,6 @@ type Queue struct {
 	browsers  map[caller.ID]bool
 	addresses map[string]int // the number of running jobs
 	placed    time.Time      // when the tickets' places were assigned
-
-	optional map[*ticket]context.CancelCauseFunc // the running jobs of DoIfSpare
 }
 
 type ticket struct {
@@ -51,10 +49,17 @@ type ticket struct {
 // which may be a whole class, can run enough jobs to occupy all the workers.
 func New(workers int) *Queue {
 	share := max(workers, minRunningPerAddress)
+	return newQueue(newCache(), share, busyAddresses*share)
+}
+
+// NewSerial returns another queue, which runs one job at a time and shares only q's cache. However
+// many jobs it has, they occupy one worker and none of q's places.
+func (q *Queue) NewSerial() *Queue { return newQueue(q.cache, 1, 1) }
+
+func newQueue(results *cache, perAddress, total int) *Queue {
 	return &Queue{
-		cache: newCache(), maxRunningPerAddress: share, maxRunning: busyAddresses * share,
+		cache: results, maxRunningPerAddress: perAddress, maxRunning: total,
 		browsers: make(map[caller.ID]bool), addresses: make(map[string]int),
-		optional: make(map[*ticket]context.CancelCauseFunc),
 	}
 }
 
@@ -91,11 +96,6 @@ func Do[T any](ctx context.Context, q *Queue, key Key, job Job[T]) (result T, er
 	if cached() { // an identical job was ahead
 		return result, nil
 	}
-	return runAdmitted(ctx, q, key, job)
-}
-
-// runAdmitted runs a job whose turn it is, and caches its result.
-func runAdmitted[T any](ctx context.Context, q *Queue, key Key, job Job[T]) (T, error) {
 	ctx, cancel := context.WithTimeout(context.WithValue(ctx, admittedKey{}, true), jobTimeout)
 	defer cancel()
 	result, repeatable, err := job(ctx)
@@ -145,11 +145,6 @@ func (q *Queue) enter(from caller.ID, units int) *ticket {
 	}
 	q.waiting = slices.Insert(q.waiting, at, t)
 	q.dispatch()
-	if len(q.waiting) > 0 {
-		for _, cancel := range q.optional {
-			cancel(ErrSkipped)
-		}
-	}
 	for i := q.excess(); i >= 0; i = q.excess() {
 		q.decide(i, ErrFull)
 	}
@@ -163,28 +158,31 @@ func (q *Queue) leave(t *ticket) {
 	if i := slices.Index(q.waiting, t); i >= 0 {
 		q.waiting = slices.Delete(q.waiting, i, i+1)
 	} else if <-t.ready == nil {
-		delete(q.optional, t)
 		delete(q.browsers, t.from)
 		if q.addresses[t.from.Client]--; q.addresses[t.from.Client] == 0 {
 			delete(q.addresses, t.from.Client)
 		}
-		q.sendToBack(t)
+		q.sendToBack(t.sameBrowser)
+		if q.maxRunning == 1 { // no job is left running, so only the order can make addresses take turns
+			q.sendToBack(t.sameAddress)
+		}
 		q.dispatch()
 	}
 }
 
 func (t *ticket) sameBrowser(other *ticket) bool { return t.from == other.from }
+func (t *ticket) sameAddress(other *ticket) bool { return t.from.Client == other.from.Client }
 
-// sendToBack moves the other jobs of a browser that has had its turn behind everyone else's, so that it
+// sendToBack moves the other jobs of a caller that has had its turn behind everyone else's, so that it
 // holds one place in line however many it has sent.
-func (q *Queue) sendToBack(served *ticket) {
+func (q *Queue) sendToBack(served func(*ticket) bool) {
 	var others []*ticket
 	for _, t := range q.waiting {
-		if served.sameBrowser(t) {
+		if served(t) {
 			others = append(others, t)
 		}
 	}
-	q.waiting = append(slices.DeleteFunc(q.waiting, served.sameBrowser), others...)
+	q.waiting = append(slices.DeleteFunc(q.waiting, served), others...)
 }
 
 func (q *Queue) decide(i int, err error) {

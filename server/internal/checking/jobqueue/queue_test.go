@@ -29,7 +29,7 @@ func inHall(t *testing.T, test func(*testing.T, *hall)) {
 		h := &hall{Queue: New(1)}
 		test(t, h)
 		h.Wait()
-		if len(h.waiting)+len(h.browsers)+len(h.addresses)+len(h.optional) > 0 {
+		if len(h.waiting)+len(h.browsers)+len(h.addresses) > 0 {
 			t.Errorf("the idle queue holds %v, %v, %v", h.waiting, h.browsers, h.addresses)
 		}
 	})
