@@ -52,6 +52,7 @@ func TestMainButtonsLeadThroughTheCourse(t *testing.T) {
 				}
 			}
 			b.waitNavigation(func() { b.clickOn(".lesson-next") })
+			b.wait(`location.href.includes("/en/play?free")`)
 			b.navigate(address + "lesson/" + lastScore)
 			if !b.becomesVisible("[data-score=course]") {
 				t.Error("the last score does not say that the course is finished")

@@ -37,7 +37,7 @@ func TestAnsweringTheVisibleQuestionsFinishesPartOne(t *testing.T) {
 	b.waitForText("#part-score-title", "You have finished Part 1: Distributed locks.")
 	b.waitForText("[data-score=answered]", fmt.Sprintf("You answered %d questions and got %d right.", answered, right))
 	b.waitForText("[data-score=open]", fmt.Sprintf("%d questions are still open.", skipped))
-	if !b.visible("[data-score=onward]") || b.visible("[data-score=course]") || !b.visible("#part-score a[href$='before-you-ship#job']") {
+	if !b.visible("[data-score=onward]") || b.visible("[data-score=course]") || b.visible("#part-score dl") || !b.visible("#part-score a[href$='before-you-ship#job']") {
 		t.Errorf("the card says: %s", eval[string](b, `document.getElementById("part-score").innerText`))
 	}
 	b.follow("#part-score a[href*=completion]")

@@ -46,7 +46,7 @@ function showNews(finished, questions) {
   const title = byId("part-score-title");
   setText(title, title.dataset[finished ? "finished" : "unfinished"] ?? "");
   part("news").hidden = !finished;
-  part("part").parentElement?.toggleAttribute("hidden", finished); // the news has that score
+  panel.querySelector("dl")?.toggleAttribute("hidden", finished); // the news has the score
 
   const open = questions.filter(({ correct }) => correct === undefined);
   showCount(part("answered"), questions.length - open.length, { right: questions.filter(({ correct }) => correct).length });
