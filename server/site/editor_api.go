@@ -50,6 +50,7 @@ type programRequest struct {
 	Known   string  `json:"known"`   // if Source is nil: the driver that the page already shows
 	Fencing *bool   `json:"fencing"` // whether the resource checks tokens; nil to keep the link's setting
 	Failed  int     `json:"failed"`  // in a search for a missing await: the index of the check that failed
+	Checks  int     `json:"checks"`  // how many checks an exercise's page lists, or 0 if it does not say
 }
 
 // programAction handles a valid request from the editor page x.
@@ -79,6 +80,8 @@ func (a *editorAPI) answer(w http.ResponseWriter, r *http.Request, action progra
 		return refuse(run.ProgramTooLarge), http.StatusRequestEntityTooLarge
 	case err != nil || x == nil:
 		return refuse("request"), http.StatusBadRequest
+	case x.Exercise != nil && request.Checks != 0 && request.Checks != len(x.Exercise.Checks):
+		return refuse("outdated"), http.StatusOK
 	case request.Source != nil && strings.TrimSpace(*request.Source) == "":
 		return refuse("empty"), http.StatusOK
 	}

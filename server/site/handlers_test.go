@@ -187,6 +187,16 @@ func TestEditorRunsAHandler(t *testing.T) {
 		t.Error("the solution fails")
 	}
 
+	if !submit(t, s, exercise, programRequest{Source: new(sharedHandler), Checks: 2}, http.StatusOK).Solved {
+		t.Error("a current page gets no grade")
+	}
+	for _, listed := range []int{1, 3} {
+		reply := submit(t, s, exercise, programRequest{Source: new(sharedHandler), Checks: listed}, http.StatusOK)
+		if reply.Checks != nil || reply.Problem == nil || !strings.Contains(reply.Problem.Advice, "Reload") {
+			t.Errorf("a page with %d checks: %+v", listed, reply)
+		}
+	}
+
 	const search = "/en/missing-await?exercise=burst/share"
 	slip := strings.Replace(sharedHandler, "(await (row ??= db.get(key)))", "(load(key))", 1) + "const load = (key) => (row ??= db.get(key));"
 	if fix := submit(t, s, search, programRequest{Source: &slip}, http.StatusOK).Await; fix == nil || fix.Line != 3 {

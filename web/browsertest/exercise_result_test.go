@@ -39,6 +39,10 @@ func TestExerciseLeadsFromASlipToTheLesson(t *testing.T) {
 	eval[bool](p.tab, `(window.realFetch = fetch, window.fetch = () => Promise.reject(new TypeError()), true)`)
 	p.pressRun()
 	wantUnsolved("Cannot reach the server")
+	// A page from before an upgrade lists fewer checks.
+	eval[bool](p.tab, `(window.fetch = (url, init) => realFetch(url, {...init, body: init?.body?.replace(/"checks":\d+/, '"checks":1')}), true)`)
+	p.pressRun()
+	wantUnsolved("Reload the page")
 	eval[bool](p.tab, `(window.fetch = realFetch, true)`)
 
 	before, after, _ := strings.Cut(solution, "await nextFence")

@@ -81,6 +81,14 @@ func TestAnExerciseStartsQuietlyAndStatesACauseOnce(t *testing.T) {
 	if strings.Count(report, "Actual:") != 2 || strings.Count(report, "Same cause") != 2 || strings.Contains(report, "timely-renewal") {
 		t.Errorf("want one cause for three checks, another for the skipped release, and no id: %s", report)
 	}
+
+	p.clickOn("#help-fold")
+	p.activate("#program-solution")
+	p.wait(`(root => {
+		const changed = [...root.querySelectorAll(".cm-line")].find(line => line.textContent.startsWith("const RENEW"));
+		const below = changed?.getBoundingClientRect().top - root.host.getBoundingClientRect().top;
+		return below >= 0 && below < root.host.clientHeight / 3;
+	})(` + codeMirrorJS + `)`)
 }
 
 func TestFailedExerciseDrawsTheCauseThatItNames(t *testing.T) {

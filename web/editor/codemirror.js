@@ -65,12 +65,13 @@ export function createEditor(area, onEdit) {
    * Scrolls the editor only. CodeMirror's scrollIntoView would also scroll the page.
    * @param {number} number
    */
-  function reveal(number) {
+  function reveal(number, atTop = false) {
     view.requestMeasure({
       read: () => view.lineBlockAt(lineAt(number).from),
       write({ top, bottom }) {
         const { scrollTop, clientHeight } = view.scrollDOM;
-        if (top < scrollTop || bottom > scrollTop + clientHeight) view.scrollDOM.scrollTop = top - clientHeight / 2;
+        if (atTop) view.scrollDOM.scrollTop = top - view.defaultLineHeight;
+        else if (top < scrollTop || bottom > scrollTop + clientHeight) view.scrollDOM.scrollTop = top - clientHeight / 2;
       },
     });
   }

@@ -35,7 +35,7 @@ interface SourceEditor {
   /** Highlights lines, and shows a message below each. */
   showMarks(marks: SourceMark[]): void;
   /** Scrolls a line into view. */
-  reveal(line: number): void;
+  reveal(line: number, atTop?: boolean): void;
   /** Marks lines and, if follow is set, scrolls to one that was not marked before. */
   showRunning(lines: RunningLine[], follow: boolean): void;
 }

@@ -275,7 +275,7 @@ function describeCode() {
 
 // ---- Running ----
 
-/** @typedef {{source?: string, link?: string, driver?: string, known?: string, fencing?: boolean}} ProgramRequest */
+/** @typedef {{source?: string, link?: string, driver?: string, known?: string, fencing?: boolean, checks?: number}} ProgramRequest */
 
 /**
  * @param {ProgramRequest} request
@@ -316,7 +316,7 @@ async function submit(action, options) {
   const own = driver?.own();
   markBusy(action);
   checks?.wait();
-  const request = { source: editor.text(), driver: own, link: ownLink ?? stateOf(stage).shown, ...options };
+  const request = { source: editor.text(), driver: own, link: ownLink ?? stateOf(stage).shown, checks: checks?.count, ...options };
   const reply = await post(request, signal, action === "check" ? `check${location.search}` : location.href);
   if (signal.aborted) return undefined;
   inFlight = undefined;
@@ -496,7 +496,14 @@ byId("program-reset").onclick = () => { // typing then starts the draft over
   driver?.show();
   showSource(starter);
 };
-byId("program-solution")?.addEventListener("click", () => replaceSource(page.solution));
+byId("program-solution")?.addEventListener("click", () => {
+  replaceSource(page.solution);
+  document.querySelector(".program-source")?.scrollIntoView({ block: "nearest" });
+  const given = starter.split("\n");
+  const changed = editor.text().split("\n").findIndex((line, i) => line !== given[i]);
+  // The editor keeps its scroll position while it lays out the new text, so wait for that frame.
+  if (changed >= 0) requestAnimationFrame(() => setTimeout(() => editor.reveal(changed + 1, true)));
+});
 byId("program-restore").onclick = () => {
   replaceSource(draft.saved() ?? starter, readLocal(driverKey));
   editor.focus();

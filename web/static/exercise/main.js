@@ -76,6 +76,9 @@ export function createChecks({ open, focus, reveal, refresh }) {
   byId("exercise-line").onclick = () => focus(failure?.line ?? 1);
 
   return {
+    /** The server refuses to grade for a page that lists more or fewer checks than it has. */
+    count: bar.names.length,
+
     /** Returns the selected check's run, which opens at its failure or, after a pass, at its end. */
     run: () => runOf(selected),
 
