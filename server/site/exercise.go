@@ -9,6 +9,7 @@ import (
 	"lockstep/server/internal/classroom/gradebook"
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/course/grading/feedback"
+	"lockstep/server/internal/course/modulecall"
 	"lockstep/server/lesson"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -95,6 +96,9 @@ func describeExercise(library *scenario.Library, c phrase.Catalog, play grading.
 		shown.Events = replay.Events
 	}
 	reply := describeResult(library, c, &shown)
+	if p := reply.Problem; p != nil && x.Checks[index].Caller != nil && modulecall.AfterModule(shown.Run.Program(), p.Line) {
+		p.Line = 0 // the learner cannot change that code
+	}
 	for i, result := range results {
 		reply.Checks = append(reply.Checks, describeExerciseCheck(library, c, x.Checks[i], result))
 	}

@@ -45,6 +45,13 @@ func TestExerciseLeadsFromASlipToTheLesson(t *testing.T) {
 	wantUnsolved("Reload the page")
 	eval[bool](p.tab, `(window.fetch = realFetch, true)`)
 
+	p.run(strings.Replace(solution, "work({ fence })", "work()", 1))
+	wantUnsolved("token is missing")
+	p.waitText("#stage .scene", "WRITE")
+	if p.exists("#stage .scene .finding-text.good") {
+		t.Error("the chart of a failed check has a green tick")
+	}
+
 	before, after, _ := strings.Cut(solution, "await nextFence")
 	p.run(before + "nextFence" + after)
 	wantUnsolved(fmt.Sprintf("With “await” on line %d, every check passes.", 1+strings.Count(before, "\n")))
