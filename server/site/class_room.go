@@ -127,8 +127,7 @@ func describeOffers(c phrase.Catalog, task *gradebook.Task, records []*gradebook
 	for _, o := range offers[:min(len(offers), maxListedOffers)] {
 		label := c.Say("site.class.offer.passes")
 		if !o.Grade.Passed {
-			first := append(task.Failures(o.Grade), gradebook.NoCheck)[0]
-			label = c.Say("site.class.offer.fails", "check", checkName(c, task, first))
+			label = c.Say("site.class.offer.fails", "check", checkName(c, task, task.FirstFailure(o.Grade)))
 		}
 		list = append(list, roomOffer{label, o.Link, fmt.Sprintf("r=%s&t=%d", o.Link, o.At)})
 	}

@@ -91,6 +91,7 @@ func TestTallyCountsOnlyLatestGrades(t *testing.T) {
 		{{Failed: []int{0}}, {Passed: true}, {Failed: []int{1}}},
 		{{Failed: []int{0}}, {Failed: []int{2}}},
 		{{Failed: []int{1, 2, 7}}}, // the exercise no longer has one of these checks
+		{{Failed: []int{1, 2}}},
 		{{}},
 	} {
 		r := new(Record)
@@ -99,7 +100,7 @@ func TestTallyCountsOnlyLatestGrades(t *testing.T) {
 		}
 		records = append(records, r)
 	}
-	if got, want := fmt.Sprint(task.Tally(records)), "{4 1 [{2 2} {-1 1} {1 1}]}"; got != want {
+	if got, want := fmt.Sprint(task.Tally(records)), "{5 1 [{1 2} {-1 1} {2 1}]}"; got != want {
 		t.Errorf("tally = %s, want %s", got, want)
 	}
 }

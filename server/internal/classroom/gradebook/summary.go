@@ -134,7 +134,7 @@ type Tally struct {
 	Failures          []Failure // most common first
 }
 
-// Failure counts the learners whose latest attempt failed in one way.
+// Failure counts the learners whose latest attempt has the same first failure.
 type Failure struct {
 	Check int // the index of an exercise's check, or NoCheck
 	Count int
@@ -143,15 +143,13 @@ type Failure struct {
 // NoCheck stands for an unmet challenge, or a program that did not run.
 const NoCheck = -1
 
-// Failures returns the checks that a grade failed and that the task still has.
-func (t *Task) Failures(g Grade) []int {
-	switch {
-	case g.Passed:
-		return nil
-	case t.Exercise == nil || len(g.Failed) == 0:
-		return []int{NoCheck}
+// FirstFailure returns the first check that a failing grade failed, or NoCheck if the task does not
+// have it. One mistake often fails the later checks too.
+func (t *Task) FirstFailure(g Grade) int {
+	if t.Exercise == nil || len(g.Failed) == 0 || g.Failed[0] >= len(t.Exercise.Checks) {
+		return NoCheck
 	}
-	return slices.DeleteFunc(slices.Clone(g.Failed), func(i int) bool { return i >= len(t.Exercise.Checks) })
+	return g.Failed[0]
 }
 
 // Tally counts the grades for a task. Self-reported results play no part.
@@ -166,9 +164,8 @@ func (t *Task) Tally(records []*Record) Tally {
 		tally.Attempted++
 		if grade.Passed {
 			tally.Passed++
-		}
-		for _, check := range t.Failures(grade) {
-			counts[check]++
+		} else {
+			counts[t.FirstFailure(grade)]++
 		}
 	}
 	for check, n := range counts {
