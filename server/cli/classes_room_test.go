@@ -23,6 +23,23 @@ type roomTaskReply struct {
 	}
 }
 
+type checksReply struct {
+	Shown  int
+	Checks []struct {
+		Passed  bool
+		Failure struct {
+			Actual, Cause string
+			Line          int
+		}
+	}
+}
+
+type shownGradeReply struct {
+	Check   string
+	Reply   checksReply
+	Changed struct{ First int }
+}
+
 // testRoomTasks tests a room's tasks with the presenter on server a and the viewers on server
 // b.
 func testRoomTasks(t *testing.T, a, b *testServer) {
@@ -70,6 +87,9 @@ func testRoomTasks(t *testing.T, a, b *testServer) {
 		t.Errorf("tally = %+v", tally)
 	}
 	wantContains(t, strings.Join(tally.Failures, "\n"), "2 fail “", "1 fails “The program runs”")
+	if len(tally.Failures) != 2 {
+		t.Errorf("two mistakes are listed as %q", tally.Failures)
+	}
 	if own := look(viewer(1), classExercise); own.Status != "failing" || own.Tally != nil {
 		t.Errorf("a viewer gets %+v", own)
 	}
@@ -85,6 +105,38 @@ func testRoomTasks(t *testing.T, a, b *testServer) {
 	command(fields{"do": "task-show", "fragment": offers[0].Fragment})
 	wantContains(t, b.Get(t, "en/room/"+code+"/screen"), "// offered")
 
+	gradePath := func(task string) string {
+		scene := regexp.MustCompile(`<body[^>]* data-scene="(\d+)"`).FindStringSubmatch(b.Get(t, "en/room/"+code))[1]
+		return path + "/grade?name=" + task + "&scene=" + scene
+	}
+	grade := func(task string) *shownGradeReply {
+		return clitest.GetJSON[*shownGradeReply](t, b, gradePath(task), viewer(2))
+	}
+	own := clitest.PostJSON[checksReply](t, b, 200, "/en/code?exercise="+classExercise, "", fields{"source": starter + "// offered"})
+	if got := grade(classExercise); got == nil || got.Reply.Checks[0] != own.Checks[own.Shown] || !strings.Contains(offers[0].Label, got.Check) {
+		t.Errorf("the room shows %+v, but the learner read %+v", got, own)
+	}
+	showSample := func(task string) {
+		t.Helper()
+		clitest.PostJSON[fields](t, b, 400, path+"/sample", viewer(1), fields{"task": task})
+		command(fields{"do": "task-show", "fragment": clitest.PostJSON[fields](t, b, 200, path+"/sample", owner, fields{"task": task})["fragment"]})
+		wantContains(t, b.Get(t, "en/room/"+code+"/screen"), `id="play-title">Sample solution<`)
+	}
+	showSample(classExercise)
+	if got := grade(classExercise); got == nil || !got.Reply.Checks[0].Passed || got.Changed.First == 0 {
+		t.Errorf("the sample solution's grade is %+v", got)
+	}
+	if after := look(owner, classExercise).Tally; after.Attempted != 4 || after.Passed != 1 || len(after.Offers) != 1 {
+		t.Errorf("after the sample solution, tally = %+v", after)
+	}
+	for _, other := range []string{"the-first-lock/write-acquire", ""} {
+		command(fields{"do": "task", "task": other})
+		if got := grade(other); got != nil {
+			t.Errorf("under the task %q, another task's run has the grade %+v", other, got)
+		}
+	}
+	b.Expect(t, 409, gradePath(classExercise), viewer(2), "")
+
 	const challenge = "releasing-safely/sell-twice"
 	command(fields{"do": "task", "task": challenge})
 	page := b.Get(t, "en/lesson/"+challenge)
@@ -99,4 +151,8 @@ func testRoomTasks(t *testing.T, a, b *testServer) {
 		}
 	}
 	attempt(400, 0, fields{"task": challenge, "link": "nonsense"})
+	showSample(challenge)
+	if got := grade(challenge); got != nil {
+		t.Errorf("a challenge has the grade %+v", got)
+	}
 }

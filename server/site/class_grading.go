@@ -101,12 +101,12 @@ func (g *attemptGrader) grade(ctx context.Context, lang string, task *gradebook.
 }
 
 func (g *attemptGrader) gradeExercise(ctx context.Context, lang string, task *gradebook.Task, source string) (graded gradedAttempt, err error) {
-	switch trimmed := strings.TrimSpace(source); {
+	switch {
 	case len(source) > run.MaxProgram:
 		return graded, classes.TooLarge
-	case trimmed == "":
+	case strings.TrimSpace(source) == "":
 		return graded, badRequest
-	case trimmed == strings.TrimSpace(task.Exercise.Solution):
+	case isSampleSolution(task.Exercise, source):
 		return graded, sampleSolution
 	}
 	program, err := g.exercises.grade(ctx, lang, task.Exercise, source)

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"fmt"
 	"html/template"
 	"net/http"
@@ -26,6 +27,7 @@ type roomTaskAPI struct {
 	loader    *roomLoader
 	outliner  *outliner
 	grader    *attemptGrader
+	shown     *shownGrader
 	responder *classResponder
 	phrases   map[string]phrase.Catalog
 }
@@ -63,6 +65,8 @@ func (a *roomTaskAPI) register(mux *http.ServeMux) {
 		at := "/" + lang + "/room/{code}/task"
 		mux.HandleFunc("GET "+at, a.loader.withRoom(a.serveTask))
 		mux.HandleFunc("POST "+at, a.loader.withRoom(a.serveAttempt))
+		mux.HandleFunc("GET "+at+"/grade", a.loader.withRoom(a.serveGrade))
+		mux.HandleFunc("POST "+at+"/sample", a.loader.withRoom(a.serveSample))
 	}
 }
 
@@ -85,6 +89,34 @@ func (a *roomTaskAPI) serveAttempt(v *roomRequest) {
 			return nil, err
 		}
 		return a.describe(v, request.Task)
+	}).ServeHTTP(v.w, v.r)
+}
+
+// serveGrade replies with the grade of the run that the room shows, or null. The page names the task and
+// the scene that it means, because this server's copy of the room may be ahead of it or behind.
+func (a *roomTaskAPI) serveGrade(v *roomRequest) {
+	var grade *shownGrade
+	var err error
+	if v.r.FormValue("name") != v.task || v.r.FormValue("scene") != strconv.Itoa(v.index) {
+		err = taskOver
+	} else if task := a.outliner.outline(v.lang).Task(v.task); task != nil && v.scene().Offered {
+		grade, err = a.shown.describe(v.r.Context(), v.lang, task, v.scene().Run)
+	}
+	a.responder.reply(v.w, v.r, grade, err)
+}
+
+// serveSample gives the presenter the fragment that shows a task's sample solution.
+func (a *roomTaskAPI) serveSample(v *roomRequest) {
+	a.responder.api(func(r *http.Request, request classRequest) (any, error) {
+		task := a.outliner.outline(v.lang).Task(request.Task)
+		if !v.owner || task == nil || task.Disabled() {
+			return nil, badRequest
+		}
+		sample, err := a.grader.sampleRun(r.Context(), v.lang, task)
+		if err != nil || sample == nil {
+			return nil, cmp.Or[error](err, noOffer)
+		}
+		return map[string]string{"fragment": offerFragment(sample.Link, int64(sample.At))}, nil
 	}).ServeHTTP(v.w, v.r)
 }
 
@@ -129,10 +161,12 @@ func describeOffers(c phrase.Catalog, task *gradebook.Task, records []*gradebook
 		if !o.Grade.Passed {
 			label = c.Say("site.class.offer.fails", "check", checkName(c, task, task.FirstFailure(o.Grade)))
 		}
-		list = append(list, roomOffer{label, o.Link, fmt.Sprintf("r=%s&t=%d", o.Link, o.At)})
+		list = append(list, roomOffer{label, o.Link, offerFragment(o.Link, o.At)})
 	}
 	return list
 }
+
+func offerFragment(link string, at int64) string { return fmt.Sprintf("r=%s&t=%d", link, at) }
 
 // attempt grades a viewer's attempt at the room's task, or stops sharing their run with
 // the presenter.
@@ -176,8 +210,9 @@ type taskMenu struct {
 }
 
 type menuEntry struct {
-	Name  string `json:"name"`
-	Title string `json:"title"`
+	Name     string `json:"name"`
+	Title    string `json:"title"`
+	Proposed bool   `json:"proposed,omitempty"` // an exercise of the room's lesson
 }
 
 // menu lists the course's exercises and challenges by lesson, the room's lesson first.
@@ -194,7 +229,8 @@ func (a *roomTaskAPI) menu(v *roomRequest) []taskMenu {
 		}
 		for _, task := range tasks {
 			if task.Lesson == l {
-				group.Tasks = append(group.Tasks, menuEntry{task.Name(), describeTask(a.phrases[v.lang], task, gradebook.Tally{}).Title})
+				proposed := task.Exercise != nil && l.Slug == v.lesson()
+				group.Tasks = append(group.Tasks, menuEntry{task.Name(), describeTask(a.phrases[v.lang], task, gradebook.Tally{}).Title, proposed})
 			}
 		}
 		switch {

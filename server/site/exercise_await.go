@@ -10,6 +10,7 @@ import (
 	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/course/awaitsearch"
 	"lockstep/server/internal/course/grading"
+	"lockstep/server/lesson"
 )
 
 // maxAwaitTime limits a search together with its wait for a turn. docs/editor.md lists it.
@@ -27,7 +28,7 @@ func (g *exerciseGrader) findAwait(r *http.Request, x *editorView, request progr
 		Grader: g.grader, Checks: x.Exercise.Checks, Failed: request.Failed, Source: *request.Source,
 		NewPlayer: func(ctx context.Context) grading.Player { return newPlayer(ctx, g.library, g.runs) },
 	}
-	key := jobqueue.NewKey("await", x.Exercise.Name(), strconv.Itoa(search.Failed), search.Source)
+	key := awaitKey(x.Exercise, search.Failed, search.Source)
 	ctx, cancel := context.WithTimeout(r.Context(), maxAwaitTime)
 	defer cancel()
 	fix, err := jobqueue.Do(ctx, g.awaits, key, search.Run)
@@ -35,4 +36,14 @@ func (g *exerciseGrader) findAwait(r *http.Request, x *editorView, request progr
 		err = nil
 	}
 	return programReply{Source: search.Source, Await: fix}, err
+}
+
+// cachedAwait returns what an earlier search has found, or nil. It starts none.
+func (g *exerciseGrader) cachedAwait(x *lesson.Exercise, failed int, source string) *awaitsearch.Fix {
+	fix, _ := jobqueue.Cached[*awaitsearch.Fix](g.awaits, awaitKey(x, failed, source))
+	return fix
+}
+
+func awaitKey(x *lesson.Exercise, failed int, source string) jobqueue.Key {
+	return jobqueue.NewKey("await", x.Name(), strconv.Itoa(failed), source)
 }

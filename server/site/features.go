@@ -161,7 +161,7 @@ func classFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http
 		},
 	}
 	if loader != nil {
-		features = append(features, &roomTaskAPI{classes: c.Classes, loader: loader, outliner: outliner, grader: grader, responder: responder, phrases: c.Phrases})
+		features = append(features, &roomTaskAPI{classes: c.Classes, loader: loader, outliner: outliner, grader: grader, shown: newShownGrader(grader.exercises), responder: responder, phrases: c.Phrases})
 	}
 	return features
 }

@@ -119,7 +119,9 @@ func (c *roomContent) sceneIn(lang string, x *room.Scene) (*lesson.Lesson, *less
 
 // sceneTitle returns the translated title of a room's scene.
 func (c *roomContent) sceneTitle(lang string, x *room.Scene) string {
-	if x.Offered {
+	if x.Offered && c.isSampleRun(lang, x.Run) {
+		return c.phrases[lang].Say("room.task.sample")
+	} else if x.Offered {
 		return c.phrases[lang].Say("room.task.offered")
 	}
 	if l, scene := c.sceneIn(lang, x); scene != nil {

@@ -28,6 +28,7 @@ type roomRequest struct {
 	roomLang  string // the language in which the room was opened
 	questions []room.Question
 	slide     string // the slide of text that covers the scene, as KEY or KEY@MARK
+	task      string // the exercise or challenge that viewers are sent to, or ""
 	outlines  map[string]map[string]bool
 	demo      *room.Demo // nil unless the room shows one
 }
@@ -53,7 +54,7 @@ func (v *roomRequest) loadState() error {
 	return v.room.Inspect(v.r.Context(), func(state *room.Room, now time.Time) {
 		s := state.State(now)
 		v.scenes, v.index, v.topic, v.roomLang, v.questions = s.Scenes, s.Scene, s.Topic, s.Lang, s.Questions
-		v.demo, v.slide, v.outlines = state.Demo(), s.Slide, s.Outlines
+		v.demo, v.slide, v.outlines, v.task = state.Demo(), s.Slide, s.Outlines, s.Task
 		if state.HasEnded() {
 			v.ended = state.Used()
 		}

@@ -115,6 +115,48 @@ func TestExerciseInARoom(t *testing.T) {
 	viewer.wait(`document.querySelectorAll("#` + question + ` input")[1].checked`)
 }
 
+func TestProjectorShowsTheLearnersMistake(t *testing.T) {
+	t.Parallel()
+	c := openRoom(t, serve(t), "en/lesson/releasing-safely")
+	presenter, viewer, projector := editorPage{c.presenter.tab}, c.join(t, "en", desktop), editorPage{blankTab(t, desktop)}
+	projector.navigate(c.frontend.address + "en/room/" + c.code + "/screen")
+	const slideJS = `(document.querySelector(".room-stage > .slide:not([hidden])")?.dataset.name ?? "")`
+	c.presenter.clickRoomButton("layout")
+	const menu = `document.querySelector("[data-room-part=slide-menu]")`
+	presenter.wait(menu + `.length > 1`)
+	eval[bool](presenter.tab, `(menu => (menu.selectedIndex = menu.length - 1, menu.dispatchEvent(new Event("change"))))(`+menu+`)`)
+	presenter.wait(slideJS + ` !== ""`)
+	left := eval[string](presenter.tab, slideJS)
+	presenter.wait(`document.querySelector(".present-tools .task-picker select")?.value === "` + classExercise + `"`)
+	c.presenter.clickRoomButton("task-send")
+
+	// The blank lines put the mistake far from the lines that are running at the failure.
+	checkInRoom(viewer.tab, `page.getElementById("program").dataset.solution.replace("await work()", "\n".repeat(60) + "work()" + "\n".repeat(60))`)
+	message := taskPageJS + `.getElementById("exercise-actual").textContent`
+	viewer.clickRoomButton("task-offer")
+	viewer.wait(message + `.includes("“await”")`)
+	read := eval[string](viewer.tab, message)
+	c.presenter.clickRoomButton("task-show")
+	waitGrade := func(text string) {
+		t.Helper()
+		projector.wait(fmt.Sprintf(`(card => Boolean(card?.checkVisibility() && card.textContent.includes(%q)))(document.querySelector(".room-grade"))`, text))
+	}
+	waitGrade(read)
+	projector.wait(`!document.querySelector("[data-part=verdict]").checkVisibility() && document.getElementById("stage").dataset.mode === "paused"`)
+	projector.wait(`(line => {
+		const { x, y } = line.getBoundingClientRect();
+		return line.textContent.includes("work()") && line.contains(document.elementFromPoint(x + 5, y + 5));
+	})(document.querySelector(".lines[data-held] .faulty"))`)
+	presenter.activate("#stage [data-do=play]")
+	projector.wait(`!document.querySelector(".lines[data-held]")`)
+
+	c.presenter.clickRoomButton("task-sample")
+	waitGrade("The sample solution passes every check.")
+	presenter.waitNavigation(func() { eval[bool](presenter.tab, `(location.reload(), true)`) })
+	c.presenter.clickRoomButton("task-end")
+	projector.wait(fmt.Sprintf(`%s === %q && !document.querySelector(".room-grade, .room-task:not([hidden])")`, slideJS, left))
+}
+
 func TestClassRecordsAVoteChangedAfterAReload(t *testing.T) {
 	t.Parallel()
 	c := openRoom(t, serve(t), "en/lesson/one-node-is-not-enough")

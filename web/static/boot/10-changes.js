@@ -19,6 +19,7 @@
   const scrollTo = (line) => {
     // Only the panel scrolls: a page that moves by itself loses its reader.
     const panel = line.closest("ol");
+    if (panel.hasAttribute("data-held")) return;
     const height = line.offsetHeight;
     const top = line.getBoundingClientRect().top - panel.getBoundingClientRect().top;
     if (top < height || top + 2 * height > panel.clientHeight) { // a line of context on either side

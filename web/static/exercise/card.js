@@ -2,29 +2,10 @@
 import { byId, setText } from "../../lib/dom.js";
 import { readLocal } from "../../lib/saved.js";
 
-/**
- * What went wrong. The note is the short form that the editor shows at the line.
- * @typedef {{actual: string, code?: string, cause?: string, line?: number, note?: string, time?: string}} Explanation
- */
+/** @import { Explanation } from "../../lib/explanation.js" */
 
 const card = byId("exercise-card");
-const words = /** @type {Record<string, string>} */ (card.dataset);
-
-/**
- * Returns the most specific account of why a check did not pass, or why nothing was graded.
- * @param {ProgramReply} reply
- * @param {number} index
- * @returns {Explanation | undefined}
- */
-export function explain(reply, index) {
-  const check = reply.checks?.[index];
-  if (check?.passed) return undefined;
-  const { problem, await: fix } = index === (reply.shown ?? 0) ? reply : /** @type {ProgramReply} */ ({});
-  if (fix) return { ...fix, actual: words.awaitLine.replace("{n}", String(fix.line)), note: words.awaitHere };
-  if (check?.failure) return check.failure;
-  if (problem) return { actual: problem.title, code: problem.message, cause: problem.advice, line: problem.line, note: problem.message ?? problem.title };
-  return check && (check.unchecked ? { actual: words.unchecked, cause: check.reason } : { actual: check.reason ?? "" });
-}
+export const words = /** @type {Record<string, string>} */ (card.dataset);
 
 /** @type {(index: number, name?: string, passed?: boolean) => void} Names the check in the picture, if any. */
 export function showCheckName(index, name = "", passed = false) {

@@ -1,8 +1,9 @@
 // The grade of an exercise. It keeps the bar, the card and the marked line in step with the picture.
 import { byId } from "../../lib/dom.js";
+import { explain, showBlame } from "../../lib/explanation.js";
 import { stateOf } from "../../lib/figure.js";
 import { createBar } from "./bar.js";
-import { explain, showCard, showCheckName } from "./card.js";
+import { showCard, showCheckName, words } from "./card.js";
 import { offerDownload } from "./download.js";
 
 /** A day in microseconds. The viewer opens any shorter run at its end. */
@@ -60,15 +61,6 @@ export function createChecks({ open, focus, reveal, refresh }) {
     const run = runOf(index);
     selected = index;
     if (run) open(run, graded);
-  }
-
-  /** Tells the chart that the selected check failed, and at which command. */
-  function showBlame() {
-    const check = graded.checks?.[selected];
-    const blame = check && !check.passed ? `${check.failure?.line ?? 0} ${check.run?.at}` : "";
-    if (blame === (stateOf(stage).blame ?? "")) return;
-    stateOf(stage).blame = blame;
-    queueMicrotask(() => lockstepViewer.send("resized", stage));
   }
 
   offerDownload(() => graded.source ?? "");
@@ -137,12 +129,12 @@ export function createChecks({ open, focus, reveal, refresh }) {
       const subject = !graded.run && link === leftOver ? lead : selected;
       const stale = pending || (Boolean(graded.source) && !isCurrent(graded));
       const previous = failure;
-      failure = explain(graded, subject);
+      failure = explain(graded, subject, words);
 
       bar.render({ selected, solved: pass === "solved", stale });
       showCard({ failure, pass: subject >= 0 ? pass : undefined, stale });
       showCheckName(selected, bar.names[selected], graded.checks?.[selected]?.passed);
-      showBlame();
+      showBlame(stage, graded.checks?.[selected]);
 
       const { line, note = "" } = failure ?? {};
       if (!line || !isCurrent(graded)) return [];

@@ -4,12 +4,13 @@ import { inDemo } from "./demo.js";
 import { stage } from "./dom.js";
 import { captionTime, inRounds, isVariant } from "./guide.js";
 import { until, updateTimeoutMs } from "./moves.js";
-import { addressOf, currentSlide, showsText, slides } from "./outline.js";
+import { addressOf, currentSlide, showsText } from "./outline.js";
 import { locate, timeOf } from "./position.js";
-import { inExtraScene, inRoomScene, onScene, sceneTemplate } from "./scene.js";
+import { inExtraScene, inRoomScene, sceneTemplate } from "./scene.js";
 import { snapshot, viewerReady } from "./snapshot.js";
 import { send } from "./socket.js";
-import { onUpdate, report, state } from "./state.js";
+import { onChange, onUpdate, report, state } from "./state.js";
+import { recall, remember } from "./tab-memory.js";
 import { ownPart, steps } from "./talk.js";
 
 /** @typedef {import("./talk.js").Step} Step */
@@ -54,13 +55,15 @@ export function position() {
   return found && { step: steps()[found.index], exact: found.exact };
 }
 
-/** The room returns to this scene from one that is not part of the lesson. */
-let lessonScene = Number((currentSlide() ?? slides[0])?.dataset.index);
-onScene(() => {
-  if (!inExtraScene()) lessonScene = Number(document.body.dataset.scene);
+// A room does not store the slide that it left for a learner's run.
+onChange(() => {
+  const { scene, screen } = state.room;
+  if (!state.you.owner || !sceneTemplate() || inExtraScene()) return;
+  remember("left-slide", JSON.stringify({ index: scene?.index, slide: screen?.summary ? "~summary" : screen?.slide }));
 });
 
-export const leaveExtraScene = async () => inExtraScene() && step({ do: "scene", index: lessonScene });
+/** Returns from a learner's run to the step that the room left. A tab that has not seen it goes to the lesson's first scene. */
+export const leaveExtraScene = async () => inExtraScene() && step({ do: "slide", index: state.room.scene?.topic ?? 0, ...JSON.parse(recall("left-slide") || "{}") });
 
 /**
  * Shows a slide. A figure starts at its first stop, unless it is to continue where it was left.

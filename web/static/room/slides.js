@@ -3,26 +3,11 @@
 import { all, find, setText } from "../../lib/dom.js";
 import { stateOf } from "../../lib/figure.js";
 import { button, part, role, show, stage } from "./dom.js";
+import { fit } from "./fit.js";
 import { controlLineBreaks } from "./line-breaks.js";
 import { currentSlide, isChosen, slides } from "./outline.js";
 import { inRoomTopic, onScene } from "./scene.js";
 import { onChange, state } from "./state.js";
-
-const minScale = 0.4;
-const scaleStep = 0.04;
-
-/**
- * Shrinks the text of a box until it needs no scrolling.
- * @param {HTMLElement} box
- * @returns {number} the scale at which it fits
- */
-function fit(box) {
-  for (let scale = 1; ; scale -= scaleStep) {
-    box.style.setProperty("--fit", scale.toFixed(2));
-    const fits = box.scrollHeight <= box.clientHeight + 1 && box.scrollWidth <= box.clientWidth + 1;
-    if (fits || scale <= minScale) return scale;
-  }
-}
 
 /**
  * Puts a slide's paragraph above its code or beside it, whichever allows larger text.

@@ -3,29 +3,22 @@
 import { create, find, setText } from "../../lib/dom.js";
 import { onEvent } from "../../lib/events.js";
 import { stateOf } from "../../lib/figure.js";
-import { addPanel, onAction, part, render, role, say, show, stage } from "./dom.js";
+import { addPanel, onAction, render, role, say, show, stage } from "./dom.js";
+import { showGrade } from "./grade.js";
 import { leaveExtraScene } from "./navigation.js";
 import { inExtraScene } from "./scene.js";
-import { home, roomURL } from "./socket.js";
+import { fit } from "./fit.js";
+import { home } from "./socket.js";
 import { act, hasEnded, onChange, state } from "./state.js";
+import { endpoint, getTask, pollMs, timeoutMs } from "./task-api.js";
 
 /**
  * The replies of /LANG/room/CODE/task. See server/site/class_room.go.
  * @typedef {{label: string, link: string, fragment: string}} Offer
  * @typedef {{attempted: number, passed: number, failures: string[], offers: Offer[]}} Tally
  * @typedef {{title: string, ask?: string, address: string, status: string, offered: boolean, tally?: Tally}} Task
- * @typedef {{label: string, tasks: {name: string, title: string}[]}[]} Menu
+ * @typedef {{label: string, tasks: {name: string, title: string, proposed?: boolean}[]}[]} Menu
  */
-
-const pollMs = 2_000;
-const timeoutMs = 10_000;
-const maxFailures = 4;
-
-const endpoint = roomURL("task");
-
-/** @type {(query: string) => Promise<any>} Resolves to undefined on failure. */
-const get = (query) => fetch(endpoint + query, { signal: AbortSignal.timeout(timeoutMs) })
-  .then((response) => response.ok ? response.json() : undefined).catch(() => undefined);
 
 /** @type {(action: string, text: string, style?: string) => HTMLButtonElement} */
 function actionButton(action, text, style = "btn-line") {
@@ -49,7 +42,7 @@ const progress = create("progress");
 const failures = create("ul", { className: "task-failures" });
 const offers = create("div", { className: "task-offers" });
 const controls = create("div", { className: "do" });
-panel.append(create("p", { className: "hint" }, say("room.task")), heading, total, progress, failures, offers, controls);
+panel.append(create("p", { className: "hint" }, say("room.task")), heading, total, progress, failures, controls, offers);
 
 // ---- The instructions, which cover the scene or summary that may give the answer away ----
 
@@ -79,6 +72,21 @@ function offerRow({ label, link, fragment }) {
   return create("li", {}, create("span", {}, label), preview, showButton);
 }
 
+const sampleStatus = create("span", { role: "status" });
+const sampleRow = create("li", {}, create("span", {}, say("room.task.sample"), " ", sampleStatus), actionButton("task-sample", say("room.task.show")));
+
+async function showSample() {
+  const [asked, scene] = [name, state.room.scene?.index];
+  setText(sampleStatus, say("room.task.grading"));
+  /** @type {{fragment: string} | undefined} */
+  const sample = await lockstepProgress.classes.post(`${endpoint}/sample`, { task: name }).catch(() => undefined);
+  setText(sampleStatus, sample ? "" : say("room.task.sample.failed"));
+  if (sample && asked === name && scene === state.room.scene?.index) act({ do: "task-show", fragment: sample.fragment });
+}
+
+/** @param {string} to LESSON/ID, or "" to end the task. */
+const setTask = (to) => Promise.all([leaveExtraScene(), act({ do: "task", task: to })]);
+
 /** @param {Tally | undefined} tally */
 function drawTally(tally) {
   for (const element of [total, progress, failures]) show(element, tally);
@@ -87,24 +95,28 @@ function drawTally(tally) {
   progress.ariaLabel = say("room.task.pass", { n: tally.passed, of });
   Object.assign(progress, { max: of || 1, value: tally.passed });
   setText(total, progress.ariaLabel);
-  const lines = tally.failures.slice(0, maxFailures);
+  const lines = [...tally.failures];
   if (of > tally.attempted) lines.push(say("room.task.waiting", { n: of - tally.attempted }));
   render(failures, lines, () => lines.map((line) => create("li", {}, line)));
+  if (role === "screen") fit(panel);
   if (role !== "drive") return;
-  render(offers, tally.offers, () => tally.offers.length ? [create("h3", {}, say("room.task.offers")), create("ul", {}, ...tally.offers.map(offerRow))] : []);
+  render(offers, tally.offers, () => [create("h3", {}, say("room.task.offers")), create("ul", {}, ...tally.offers.map(offerRow), sampleRow)]);
 }
 
 async function addMenu() {
   /** @type {Menu | undefined} */
-  const menu = await get("");
+  const menu = await getTask("");
   if (!menu) return void setTimeout(addMenu, timeoutMs);
   if (menu.length === 0) return;
   const select = create("select", {}, ...menu.map(({ label, tasks }) =>
     create("optgroup", { label }, ...tasks.map((t) => new Option(t.title, t.name)))));
-  const picker = create("div", { className: "task-picker" },
-    create("label", { className: "field" }, create("span", {}, say("room.task")), select), actionButton("task-send", say("room.task.send")));
-  part("desk-ask")?.after(picker);
-  onAction("task-send", () => Promise.all([leaveExtraScene(), act({ do: "task", task: select.value })]));
+  const proposed = menu[0].tasks.find((t) => t.proposed);
+  if (proposed) select.value = proposed.name;
+  const picker = find(".task-picker");
+  picker?.classList.toggle("has-exercise", Boolean(proposed));
+  picker?.append(create("label", { className: "field" }, create("span", {}, say("room.task")), select), actionButton("task-send", say("room.task.send")));
+  show(picker, !hasEnded());
+  onAction("task-send", () => setTask(select.value));
   onChange(() => show(picker, !hasEnded()));
 }
 
@@ -113,7 +125,8 @@ const backButton = actionButton("task-back", say("room.task.back"));
 if (role === "drive") {
   controls.append(backButton, actionButton("task-end", say("room.task.end")));
   onAction("task-back", leaveExtraScene);
-  onAction("task-end", () => act({ do: "task", task: "" }));
+  onAction("task-end", () => setTask(""));
+  onAction("task-sample", showSample);
   onAction("task-show", ({ fragment }) => act({ do: "task-show", fragment }));
   addMenu();
 }
@@ -208,6 +221,7 @@ function draw() {
   show(panel, task && !(role === "screen" && inExtraScene())); // a shown run gets the whole projector
   show(backButton, inExtraScene());
   drawSlide();
+  showGrade(task?.ask ? name : "");
   setText(heading, task?.title ?? "");
   drawTally(role === "view" ? undefined : task?.tally);
   if (role === "view") drawViewer();
@@ -220,7 +234,7 @@ let generation = 0;
 async function refresh(started) {
   if (started !== generation) return;
   /** @type {Task | undefined} */
-  const reply = await get(`?name=${encodeURIComponent(name)}`);
+  const reply = await getTask(`?name=${encodeURIComponent(name)}`);
   if (started !== generation) return;
   if (reply && role === "view") openWorkspace(reply);
   const first = reply && !task;

@@ -1,0 +1,110 @@
+// The grade of an exercise's run that the room shows. It replaces the playground's verdict, which may
+// blame a fault that the check injected, and it opens the code at the lines that matter.
+import { all, create, find } from "../../lib/dom.js";
+import { explain, showBlame } from "../../lib/explanation.js";
+import { isAdvancing, stateOf, watchState } from "../../lib/figure.js";
+import { render, role, say, stage } from "./dom.js";
+import { inExtraScene, inRoomScene, onScene } from "./scene.js";
+import { state } from "./state.js";
+import { getTask, pollMs } from "./task-api.js";
+
+/**
+ * See server/site/room_grade.go. The words are those of explain, the check's result and the pass.
+ * @typedef {{link: string, check: string, reply: ProgramReply, words: Record<string, string>, changed: {first: number, last: number}}} Grade
+ */
+
+/**
+ * The shown run. Its grade is undefined until the server replies, and null if it has none.
+ * @typedef {{query: string, openedAt?: number, played?: boolean, grade?: Grade | null}} Shown
+ */
+
+/** @type {Shown | undefined} */
+let shown;
+
+const text = create("p", { role: "status" });
+const card = create("div", { className: "verdict room-grade" }, create("span", { className: "sign", ariaHidden: "true" }), text);
+
+/** @param {Grade | null | undefined} grade */
+const failureOf = (grade) => (grade ? explain(grade.reply, 0, grade.words) : undefined);
+
+/** @param {Grade} grade */
+function describe(grade) {
+  const { actual = grade.words.pass, code, cause = "" } = failureOf(grade) ?? {};
+  return [
+    create("span", { className: "grade-check" }, `${grade.words.result} ${grade.check}`),
+    create("strong", {}, actual),
+    create("span", { className: "grade-cause" }, " ", code ? create("code", {}, code.trim()) : "", " ", cause),
+  ];
+}
+
+/**
+ * Centers some lines, or shows as many as fit from the first.
+ * @param {HTMLElement} list
+ * @param {HTMLElement[]} lines
+ */
+function scrollToLines(list, lines) {
+  const { top } = lines[0].getBoundingClientRect();
+  const { bottom } = lines[lines.length - 1].getBoundingClientRect();
+  list.scrollTop += top - list.getBoundingClientRect().top - Math.max(0, (list.clientHeight - (bottom - top)) / 2);
+}
+
+/** The lines and the size for which the code was last scrolled. Until they change, the reader may scroll it. */
+let scrolledFor = "";
+
+/** @param {Grade | null | undefined} grade */
+function drawCode(grade) {
+  const list = find("[data-source='program.js'] .lines", stage);
+  if (!list) return;
+  const faulty = failureOf(grade)?.line;
+  const { first = 0, last = 0 } = faulty ? { first: faulty, last: faulty } : grade?.changed ?? {};
+  const lines = all("li", list);
+  lines.forEach((line, i) => line.classList.toggle("faulty", i + 1 === faulty));
+  const wanted = shown?.played ? [] : lines.filter((_, i) => first <= i + 1 && i + 1 <= last);
+  const held = list.toggleAttribute("data-held", wanted.length > 0); // the viewer then does not follow the running line
+  const key = held ? [first, last, list.clientWidth, list.clientHeight].join() : "";
+  if (held && key !== scrolledFor) scrollToLines(list, wanted);
+  scrolledFor = key;
+}
+
+function draw() {
+  const grade = shown?.grade;
+  const isBranch = grade && (stateOf(stage).shown ?? grade.link) !== grade.link; // the check did not play that fault
+  if (!shown || grade === null || isBranch) {
+    if (card.isConnected) drawCode(undefined);
+    showBlame(stage, undefined);
+    card.remove();
+    return;
+  }
+  shown.played ||= isAdvancing(stage) || state.room.head?.t !== shown.openedAt;
+  if (!card.isConnected) find("[data-part=verdict]", stage)?.after(card);
+  card.dataset.outcome = grade ? (failureOf(grade) ? "error" : "ok") : "";
+  card.toggleAttribute("data-played", shown.played);
+  render(text, grade ?? null, () => (grade ? describe(grade) : [new Text(say("room.task.grading"))]));
+  drawCode(grade);
+  showBlame(stage, grade?.reply.checks?.[0]);
+}
+
+/** @param {Shown} run */
+async function load(run) {
+  if (run !== shown) return;
+  /** @type {Grade | null | undefined} */
+  const grade = await getTask(`/grade?${run.query}`);
+  if (grade !== undefined) run.grade = grade;
+  draw();
+  const mayFindAwait = role !== "view" && failureOf(grade) && !grade?.reply.await; // the learner's search may still be waiting
+  if (grade === undefined || mayFindAwait) setTimeout(() => load(run), pollMs);
+}
+
+/** @param {string} exercise The one that the room has set, as LESSON/ID, or "". */
+export function showGrade(exercise) {
+  const query = exercise && inRoomScene() && inExtraScene() ? `name=${encodeURIComponent(exercise)}&scene=${state.room.scene?.index}` : undefined;
+  if (query !== shown?.query) {
+    shown = query ? { query, openedAt: state.room.head?.t } : undefined;
+    if (shown) load(shown);
+  }
+  queueMicrotask(draw); // the viewer may be in the middle of a frame
+}
+
+onScene(() => { scrolledFor = ""; });
+watchState(stage, ["shown", "mode"], draw);
+new ResizeObserver(() => requestAnimationFrame(draw)).observe(find(".code-panel", stage) ?? stage);
