@@ -24,6 +24,7 @@ func TestAdviceIsInEveryLanguage(t *testing.T) {
 		{"rate-limiting", "the log needs new keys", `sliding-log\.mjs\n(.+\n)+  prefix: `},
 		{"rate-limiting", "the sliding counter needs new keys", `sliding-counter\.mjs\n(.+\n)+  prefix: `},
 		{"rate-limiting", "the bucket needs new keys", `token-bucket\.mjs\n(.+\n)+  prefix: `},
+		{"stuck-locks", "a busy lock is divided, and not broken", `\[(Split|Bahagikan|.*拆)[^]]*\]\(shared-locks#hot-lock`},
 		{"streams", "a stream cannot reuse a list's key", `idempotent\.mjs\n(.+\n)+  name: `},
 		{"cache-aside", "an outage can lose the delete", `half-write: .*Redis`},
 		{"write-through", "an outage can lose the store", `half-write: .*Redis`},
