@@ -32,7 +32,9 @@ func (x *Code) limitsComment(file string) string {
 			continue
 		}
 		for _, limit := range code.Limits {
-			sentences = append(sentences, limit.Markdown)
+			if !slices.Contains(sentences, limit.Markdown) {
+				sentences = append(sentences, limit.Markdown)
+			}
 		}
 	}
 	if x.shipPage != "" {

@@ -85,6 +85,14 @@ func TestExcerptFoldsTheCompleteFile(t *testing.T) {
 	}
 }
 
+func TestCompleteFileStatesASharedLimitOnce(t *testing.T) {
+	block := fence("code", "js: s.js", "excerpt: idea", "limits: {slow: It is slow.}")
+	l, _ := load(t, map[string]string{"x.en.md": frontMatter + block + block, "code/s.js": "setup();\n// part idea\nidea();\n// end\n"}).Lesson("en", "x")
+	if got := strings.Count(string(l.Body), "// It is slow.\n"); got != 2 {
+		t.Errorf("two complete files state the limit %d times:\n%s", got, l.Body)
+	}
+}
+
 func TestExcerptMistakes(t *testing.T) {
 	for _, c := range []struct{ key, imports, want string }{
 		{"part: a", "x", "both part and excerpt"},
