@@ -25,6 +25,7 @@ type roomContent struct {
 	log     *slog.Logger
 
 	options, winners sync.Map // of the ballots, which take many runs to derive and are the same in every room
+	sameEditions     sync.Map // the results of showsSameFigure that needed runs
 }
 
 // topic returns what a room presents: the lesson with the given slug, or else one scenario with
@@ -110,7 +111,7 @@ func (c *roomContent) sceneIn(lang string, x *room.Scene) (*lesson.Lesson, *less
 	// The lesson may have been rewritten since the room was opened, so match on the run.
 	var match *lesson.Scene
 	for _, scene := range l.Scenes {
-		if sameRun(scene.Link, x.Run) && (match == nil || scene.ID == x.Of) {
+		if (match == nil || scene.ID == x.Of) && c.showsSameFigure(scene.Link, x.Run) {
 			match = scene
 		}
 	}
