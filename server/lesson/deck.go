@@ -78,8 +78,9 @@ func (b *deckBuilder) build(doc *ast.Document) {
 	b.addBlocks(doc, slideSection{heading: b.lesson.Title, counted: true})
 	deck.SetPlaces(b.slides)
 	// An author's edited copy stays positional, because that author's talks count its slides.
+	// An unedited one keeps its names, also after an upgrade has changed the built-in lesson.
 	// A talk has no released names, so all its slides are named by their places.
-	if b.isTalk() || isCopyOf(cmp.Or[fs.FS](b.options.BuiltIn, lessons.FS), b.lesson) {
+	if b.isTalk() || isCopyOf(cmp.Or[fs.FS](b.options.BuiltIn, lessons.FS), b.lesson) || deck.IsReleasedFile(b.lesson.Slug, b.lesson.Digest) {
 		deck.KeepReleasedNames(b.lesson.Slug, b.slides)
 	}
 }

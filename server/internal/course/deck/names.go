@@ -33,16 +33,26 @@ var released = sync.OnceValue(func() map[string]map[string]string {
 var releasedPlacesTable string
 
 // releasedPlaces lists, by lesson, the released names that are not positional.
-var releasedPlaces = sync.OnceValue(func() map[string][]string {
+var releasedPlaces = sync.OnceValue(func() map[string][]string { return listsByLesson(releasedPlacesTable) })
+
+//go:embed released-files.tsv
+var releasedFilesTable string
+
+// IsReleasedFile reports whether a release had a file with this digest as a built-in lesson.
+func IsReleasedFile(slug, digest string) bool {
+	return slices.Contains(listsByLesson(releasedFilesTable)[slug], digest)
+}
+
+func listsByLesson(table string) map[string][]string {
 	lessons := make(map[string][]string)
-	for line := range strings.Lines(releasedPlacesTable) {
+	for line := range strings.Lines(table) {
 		if !strings.HasPrefix(line, "#") {
 			fields := strings.Fields(line)
 			lessons[fields[0]] = append(lessons[fields[0]], fields[1:]...)
 		}
 	}
 	return lessons
-})
+}
 
 // foldedSinceRelease lists, by lesson, the released slides and quizzes that have moved into a "Going deeper"
 // section. Rooms and talks store only their differences from the default choice, so these stay in it.

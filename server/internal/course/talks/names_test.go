@@ -11,11 +11,13 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"lockstep/internal/testing/coursetest"
 	"lockstep/lessons"
 	"lockstep/server/internal/course/deck"
 	"lockstep/server/lesson"
 	"lockstep/sim/golden"
 	"lockstep/sim/lock"
+	"lockstep/sim/world"
 	"lockstep/web/phrase"
 )
 
@@ -91,6 +93,37 @@ func TestReleasedNamesMeanTheirSlides(t *testing.T) {
 		}
 	}
 	golden.Compare(t, "testdata/released-slides.txt", openings.String())
+}
+
+func TestUneditedCopyOfAnEarlierReleaseKeepsItsNames(t *testing.T) {
+	const file = "run-once.en.md"
+	released, err := os.ReadFile("../../../testdata/released/554cbdc/" + file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	engine := world.NewEngine()
+	defer engine.Close()
+	for edit, want := range map[string]string{"": "deploy~sample", "\nEdited.\n": "deploy~code"} {
+		tree := replacedFile{lessons.FS, fstest.MapFS{file: {Data: []byte(string(released) + edit)}}}
+		course, err := lesson.Load(tree, lesson.Options{Source: lock.Source, Play: lesson.Playing(coursetest.Library(t), engine)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		l, _ := course.Lesson("en", "run-once")
+		if got := chosenPlaces(talkOf(t, "run-once", "only: [too-early+1]"), l); got != want {
+			t.Errorf("with %q appended, too-early+1 means %q, want %q", edit, got, want)
+		}
+	}
+}
+
+// replacedFile lists only its own lesson, and takes the samples from another tree.
+type replacedFile struct{ samples, own fs.FS }
+
+func (r replacedFile) Open(name string) (fs.File, error) {
+	if strings.HasPrefix(name, "code/") {
+		return r.samples.Open(name)
+	}
+	return r.own.Open(name)
 }
 
 func TestEditOfABuiltInLesson(t *testing.T) {
