@@ -235,6 +235,12 @@ func TestClassFollowsThePresentersControl(t *testing.T) {
 func TestRoomCaptionMatchesThePictureAfterAControlReturns(t *testing.T) {
 	t.Parallel()
 	room := openRoom(t, serve(t), "en/lesson/fencing")
+	// After an upgrade, the control's results can lack the link that the room has stored.
+	eval[bool](room.presenter.tab, `(Response.prototype.json = async function () {
+		const reply = JSON.parse(await this.text());
+		for (const p of reply?.positions ?? []) if (p.link === document.getElementById("stage").dataset.run) p.link = "another-edition";
+		return reply;
+	}, true)`)
 	eval[bool](room.presenter.tab, `(document.querySelectorAll("[data-room-do=scene]")[1].click(), true)`)
 	const flip = `(e => e && !e.disabled && !e.click())(document.querySelector(".scene-control [role=switch]"))`
 	room.presenter.wait(flip)

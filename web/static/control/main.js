@@ -164,6 +164,8 @@ class Control {
         return;
       }
       this.positions = results.positions;
+      // A room keeps the edition of the scenario that it was opened with.
+      if (this.inRoom) this.positions[this.initial].link = stateOf(this.figure).run ?? "";
     } catch {
       error.hidden = false;
       return;
