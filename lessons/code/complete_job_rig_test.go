@@ -235,3 +235,15 @@ func (p *jobProcess) finish() {
 	p.openGate()
 	p.wantExit("job done")
 }
+
+// archiveClasses finishes a run in Java, and returns the program with an archive of the classes that
+// it loaded. That halves the cost of each later start.
+func archiveClasses(r *jobRun) jobProgram {
+	p, archive := r.jobProgram, filepath.Join(r.t.TempDir(), "job.jsa")
+	r.command = slices.Insert(slices.Clone(p.command), 1, "-XX:ArchiveClassesAtExit="+archive)
+	r.hold(time.Hour).finish()
+	_, err := os.Stat(archive)
+	must(r.t, err)
+	p.command = slices.Insert(slices.Clone(p.command), 1, "-XX:SharedArchiveFile="+archive)
+	return p
+}

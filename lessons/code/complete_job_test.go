@@ -23,7 +23,8 @@ const (
 func TestCompleteJob(t *testing.T) {
 	t.Parallel()
 	pg, healthy := startPostgres(t), startSentinelGroup(t)
-	programs := []jobProgram{buildJob(t, jobGo), buildJob(t, jobJS), buildJob(t, jobJava)}
+	java := archiveClasses(buildJob(t, jobJava).newRun(t, pg, healthy.primary.Addr(), healthy.env()))
+	programs := []jobProgram{buildJob(t, jobGo), buildJob(t, jobJS), java}
 	var running sync.WaitGroup
 	defer running.Wait()
 
