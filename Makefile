@@ -175,7 +175,7 @@ apidiff:
 # The Go linters run at the lowest priority, where their own downloads would time out.
 tools:
 	@.ci/tools $(SUITES) race lint-js lint-java lint-python
-	@$(GO) list -deps tool >/dev/null && $(GO) -C .ci/go list -deps tool ./... >/dev/null
+	@$(GO) mod download && $(GO) -C .ci/go mod download
 
 bench: embedded-npm
 	$(GO) run ./web/build -best
