@@ -85,8 +85,13 @@ func TestExerciseInARoom(t *testing.T) {
 	presenter.waitText(".task-failures", "1 fails “")
 	presenter.waitText(".task-total", "0 of 1 pass")
 	presenter.wait(`document.querySelector(".room-task .conditions")?.checkVisibility() && !document.getElementById("stage").checkVisibility()`)
+	const sampleButton = `document.querySelector("[data-room-do=task-sample]")`
+	eval[bool](presenter.tab, `(`+sampleButton+`.focus(), true)`)
 	viewer.clickRoomButton("task-offer")
 	c.presenter.clickRoomButton("task-show")
+	if !eval[bool](presenter.tab, `document.activeElement === `+sampleButton) {
+		t.Error("a new offer took the keyboard focus out of the list")
+	}
 	presenter.wait(`document.querySelector(".code-panel").textContent.includes("// offered")`)
 	viewer.wait(`!document.querySelector(".task-workspace").open && document.getElementById("stage").checkVisibility()`)
 	for _, p := range []*tab{presenter.tab, viewer.tab} {
@@ -155,6 +160,16 @@ func TestProjectorShowsTheLearnersMistake(t *testing.T) {
 	presenter.waitNavigation(func() { eval[bool](presenter.tab, `(location.reload(), true)`) })
 	c.presenter.clickRoomButton("task-end")
 	projector.wait(fmt.Sprintf(`%s === %q && !document.querySelector(".room-grade, .room-task:not([hidden])")`, slideJS, left))
+
+	// A tab that opens during a shown run returns to the same slide.
+	c.presenter.clickRoomButton("task-send")
+	c.presenter.clickRoomButton("task-sample")
+	waitGrade("The sample solution passes every check.")
+	late := editorPage{presenter.openSibling(eval[string](presenter.tab, `location.href`))}
+	late.wait(`Boolean(document.querySelector(".room-grade strong"))`)
+	late.wait(`Object.keys(sessionStorage).some((key) => key.includes("left-slide"))`) // the first tab has replied
+	late.activate("[data-room-do=task-end]")
+	projector.wait(fmt.Sprintf(`%s === %q`, slideJS, left))
 }
 
 func TestClassRecordsAVoteChangedAfterAReload(t *testing.T) {

@@ -10,7 +10,7 @@ import { inExtraScene, inRoomScene, sceneTemplate } from "./scene.js";
 import { snapshot, viewerReady } from "./snapshot.js";
 import { send } from "./socket.js";
 import { onChange, onUpdate, report, state } from "./state.js";
-import { recall, remember } from "./tab-memory.js";
+import { recall, remember, requestMissing } from "./tab-memory.js";
 import { ownPart, steps } from "./talk.js";
 
 /** @typedef {import("./talk.js").Step} Step */
@@ -58,11 +58,12 @@ export function position() {
 // A room does not store the slide that it left for a learner's run.
 onChange(() => {
   const { scene, screen } = state.room;
-  if (!state.you.owner || !sceneTemplate() || inExtraScene()) return;
-  remember("left-slide", JSON.stringify({ index: scene?.index, slide: screen?.summary ? "~summary" : screen?.slide }));
+  if (!state.you.owner || !sceneTemplate()) return;
+  if (inExtraScene()) requestMissing("left-slide");
+  else remember("left-slide", JSON.stringify({ index: scene?.index, slide: screen?.summary ? "~summary" : screen?.slide }));
 });
 
-/** Returns from a learner's run to the step that the room left. A tab that has not seen it goes to the lesson's first scene. */
+/** Returns from a learner's run to the step that the room left. If no open tab has seen it, the room goes to the lesson's first scene. */
 export const leaveExtraScene = async () => inExtraScene() && step({ do: "slide", index: state.room.scene?.topic ?? 0, ...JSON.parse(recall("left-slide") || "{}") });
 
 /**

@@ -39,6 +39,11 @@ export function share(name, value) {
   otherTabs.postMessage({ name, value });
 }
 
+/** @param {string} name A value to ask the other tabs for, if this one lacks it. */
+export function requestMissing(name) {
+  if (!recall(name)) otherTabs.postMessage({ name, value: "", wanted: true });
+}
+
 /** @param {(event: string) => void} listener */
 export const onAnnouncement = (listener) => void listeners.push(listener);
 
@@ -51,9 +56,10 @@ export function announce(event) {
   for (const listener of listeners) listener(event);
 }
 
-/** @param {MessageEvent<{name: string, value: string, event?: string}>} message */
-function receive({ data: { name, value, event } }) {
+/** @param {MessageEvent<{name: string, value: string, event?: string, wanted?: boolean}>} message */
+function receive({ data: { name, value, event, wanted } }) {
   if (event) return listeners.forEach((listener) => listener(event));
+  if (wanted) return recall(name) ? otherTabs.postMessage({ name, value: recall(name) }) : undefined;
   remember(name, value);
   changed();
 }

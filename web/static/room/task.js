@@ -1,6 +1,6 @@
 // Exercises and challenges in a room. Viewers work in a frame, so they stay connected. The
 // server grades their attempts, and the owner's pages poll for the totals.
-import { create, find, setText } from "../../lib/dom.js";
+import { all, create, find, setText } from "../../lib/dom.js";
 import { onEvent } from "../../lib/events.js";
 import { stateOf } from "../../lib/figure.js";
 import { addPanel, onAction, render, role, say, show, stage } from "./dom.js";
@@ -40,7 +40,7 @@ const heading = create("h2");
 const total = create("p", { className: "task-total" });
 const progress = create("progress");
 const failures = create("ul", { className: "task-failures" });
-const offers = create("div", { className: "task-offers" });
+const offers = create("div", { className: "task-offers", tabIndex: -1 });
 const controls = create("div", { className: "do" });
 panel.append(create("p", { className: "hint" }, say("room.task")), heading, total, progress, failures, controls, offers);
 
@@ -100,7 +100,11 @@ function drawTally(tally) {
   render(failures, lines, () => lines.map((line) => create("li", {}, line)));
   if (role === "screen") fit(panel);
   if (role !== "drive") return;
+  const focused = offers.contains(document.activeElement) && document.activeElement;
   render(offers, tally.offers, () => [create("h3", {}, say("room.task.offers")), create("ul", {}, ...tally.offers.map(offerRow), sampleRow)]);
+  if (!focused || focused === document.activeElement) return;
+  // The list was rebuilt, and the focused offer may have been withdrawn.
+  (all("a, button", offers).find((control) => control.isEqualNode(focused)) ?? offers).focus({ preventScroll: true });
 }
 
 async function addMenu() {
