@@ -125,11 +125,13 @@ test("a limiter admits 100 calls a minute", { concurrency: true }, async (t) => 
   })));
 });
 
+const apply = define("apply", `(id) => sql("INSERT INTO invoices VALUES ($1) ON CONFLICT (order_id) DO NOTHING", id)`);
+const example = /^if \(id .*/m;
+const billed = async () => (await pool.query("SELECT * FROM invoices ORDER BY 1")).rows.map((row) => row.order_id);
+
 for (const name of ["pubsub", "claim", "idempotent"]) {
   test(`streams/${name} takes only an order's ID`, async (t) => {
     await reset();
-    const apply = define("apply", `(id) => sql("INSERT INTO invoices VALUES ($1) ON CONFLICT (order_id) DO NOTHING", id)`);
-    const example = /^if \(id .*/m;
     const worker = spawn(process.execPath, [copy(`streams/${name}`, IMPORT, apply, [example, "consume();"])], { stdio: "inherit" });
     t.after(() => worker.kill() && once(worker, "exit"));
     await until(async () => (await redis.exists("orders")) || (await redis.pubSubNumSub("orders")).orders);
@@ -137,11 +139,23 @@ for (const name of ["pubsub", "claim", "idempotent"]) {
     const { handle } = await handler(t, `streams/${name}`, apply, [example, ""]);
     for (const value of [{ id: 1 }, [1], undefined, null, true, NaN]) await assert.rejects(handle({ value }), /order ID/);
     for (const value of [0, "a-1"]) await handle({ value });
-    const billed = async () => (await pool.query("SELECT * FROM invoices ORDER BY 1")).rows.map((row) => row.order_id);
     await until(async () => (await billed()).length >= 2);
     assert.deepEqual(await billed(), ["0", "a-1"]);
   });
 }
+
+test("one edit moves the idempotent consumer off an old queue's name", async (t) => {
+  await reset();
+  await redis.lPush("orders", "old");
+  const rename = [/"orders"/, `"new-orders"`];
+  const worker = spawn(process.execPath, [copy("streams/idempotent", IMPORT, apply, rename, [example, "consume();"])], { stdio: "inherit" });
+  t.after(() => worker.kill() && once(worker, "exit"));
+  const { handle } = await handler(t, "streams/idempotent", apply, rename, [example, ""]);
+  await handle({ value: 7 });
+  await until(async () => (await billed()).length > 0 && (await redis.xPending("new-orders", "billing")).pending === 0);
+  assert.deepEqual(await billed(), ["7"]);
+  assert.deepEqual(await redis.lRange("orders", 0, -1), ["old"]);
+});
 
 const scheduler = (t) => load(t, copy("run-once/once", [/\/\/ An example[^]*/, ""]));
 
