@@ -158,8 +158,14 @@ func TestProjectorShowsTheLearnersMistake(t *testing.T) {
 	c.presenter.clickRoomButton("task-sample")
 	waitGrade("The sample solution passes every check.")
 	presenter.waitNavigation(func() { eval[bool](presenter.tab, `(location.reload(), true)`) })
+	const endButton = `document.querySelector("[data-room-do=task-end]")`
+	presenter.wait(`(` + endButton + `?.focus(), document.activeElement === ` + endButton + `)`)
 	c.presenter.clickRoomButton("task-end")
 	projector.wait(fmt.Sprintf(`%s === %q && !document.querySelector(".room-grade, .room-task:not([hidden])")`, slideJS, left))
+	presenter.wait(`!` + endButton + `.checkVisibility()`)
+	if got := eval[string](presenter.tab, `document.activeElement.dataset.roomDo ?? ""`); got != "next" {
+		t.Errorf("after the task, Space presses %q, want next", got)
+	}
 
 	// A tab that opens during a shown run returns to the same slide.
 	c.presenter.clickRoomButton("task-send")

@@ -89,7 +89,8 @@ document.addEventListener("click", ({ target, detail }) => {
 const focusable = (element) => element.isConnected && element.checkVisibility() && !element.matches(":disabled");
 
 const focusFallbacks = [
-  ".poll :is(input, .btn)", "#poll-ask", "[data-room-part=desk-ask] :is(.btn, summary)", ".room-side .btn", ".room-foot .btn", ".room-line .btn",
+  ".poll :is(input, .btn)", "#poll-ask", "[data-room-part=desk-ask] :is(.btn, summary)", ".prompter [data-room-do=next]",
+  ".room-side .btn", ".room-foot .btn", ".room-line .btn",
 ];
 
 /**
