@@ -21,7 +21,7 @@ func TestViewerDoesNotLinkLargePackages(t *testing.T) {
 	}
 	for line := range strings.Lines(string(out)) {
 		packages := strings.Fields(line)
-		for _, large := range []string{"crypto", "fmt", "os", "time"} {
+		for _, large := range []string{"crypto", "fmt", "os", "regexp", "time"} {
 			if slices.Contains(packages[1:], large) {
 				t.Errorf("the viewer links %s, which imports %s", packages[0], large)
 			}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/analysis/diagnosis"
+	"lockstep/internal/analysis/exitcall"
 	"lockstep/internal/analysis/refusal"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -16,7 +16,7 @@ func Failure(c phrase.Catalog, e *trace.Event) string {
 	kind, text := e.What, ErrorText(e.Detail)
 	if refusal.Ended(e) { // the program threw nothing, and may even have tried to catch it
 		kind, text = "refused", strings.TrimPrefix(text, "Error: ")
-	} else if diagnosis.CalledExit(e) {
+	} else if exitcall.Ended(e) {
 		kind = "exit"
 	}
 	return escapeInvisible(c.Say("program.failure."+kind, "who", e.Who, "line", words.SourceLine(e.File, e.Line), "error", strings.TrimSuffix(text, ".")))

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/diagnosis"
+	"lockstep/internal/analysis/exitcall"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
@@ -50,7 +51,7 @@ func (x *explainer) advise(failure *trace.Event) {
 		if cause.Key != "" {
 			x.say("verdict.still-held", "who", cause.Who, "key", quoted(cause.Key), "for", words.Rounded(x.phrases, cause.TTL))
 		}
-		if !diagnosis.CalledExit(failure) {
+		if !exitcall.Ended(failure) {
 			x.say("verdict.advice." + failure.What)
 		}
 	case because.FailureUnsupported, because.FailureExited, because.FailureNoWorkCall:
