@@ -66,7 +66,7 @@ func (c *Client) watch(ctx context.Context, status *statusLog) {
 			return
 		case <-time.After(interval):
 		}
-		if problem := c.check(ctx); ctx.Err() == nil {
+		if problem := c.confirmedCheck(ctx); ctx.Err() == nil {
 			c.setStatus(problem, status)
 		}
 	}

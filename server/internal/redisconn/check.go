@@ -18,6 +18,15 @@ const (
 	minMajor, minMinor = 6, 2
 )
 
+// confirmedCheck repeats a check that failed while this process was paused, because Redis may
+// have replied in time. It does so only once, so that a starved server still notices an outage.
+func (c *Client) confirmedCheck(ctx context.Context) (p *problem) {
+	if paused := pausedDuring(func() { p = c.check(ctx) }); paused && p != nil {
+		return c.check(ctx)
+	}
+	return p
+}
+
 // check returns why Redis cannot be used, or nil.
 func (c *Client) check(ctx context.Context) *problem {
 	ctx, cancel := context.WithTimeout(context.WithValue(ctx, bypassKey{}, true), commandTimeout)

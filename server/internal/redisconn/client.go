@@ -61,7 +61,7 @@ func Open(ctx context.Context, config Config, log *slog.Logger) (*Client, error)
 	disableLibraryLog()
 	c := &Client{Cmdable: newClient(config), config: config, err: ErrUnavailable}
 	concrete(c).AddHook(breaker{c})
-	problem := c.check(ctx)
+	problem := c.confirmedCheck(ctx)
 	if problem != nil && problem.permanent {
 		concrete(c).Close()
 		return nil, fmt.Errorf("%s: %w", config, problem)

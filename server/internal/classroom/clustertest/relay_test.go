@@ -11,7 +11,9 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
+	"lockstep/server/internal/redisconn"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/redis/resp"
 )
@@ -21,8 +23,9 @@ import (
 type relay struct {
 	t            testing.TB
 	addr, target string
-	cut          string // removed from every script
-	appendLua    string // identifies an owner's write
+	cut          string             // removed from every script
+	appendLua    string             // identifies an owner's write
+	checks       chan chan struct{} // a sent channel delays the next health check until it closes
 
 	mu      sync.Mutex
 	scripts map[string]string // edited source, by the digest of the original
@@ -49,7 +52,7 @@ func startRelay(t testing.TB, target, cut string) *relay {
 	t.Cleanup(func() { listener.Close() })
 	r := &relay{
 		t: t, addr: listener.Addr().String(), target: target, cut: cut,
-		appendLua: roomScript(t, "append.lua"), scripts: make(map[string]string),
+		appendLua: roomScript(t, "append.lua"), scripts: make(map[string]string), checks: make(chan chan struct{}),
 	}
 	go func() {
 		for {
@@ -99,6 +102,13 @@ func (r *relay) serve(server net.Conn) {
 		})
 	}()
 	eachMessage(server, func(command resp.Reply) {
+		if args := command.Array; len(args) > 2 && args[1].Text == redisconn.Prefix+"format" {
+			select {
+			case gate := <-r.checks:
+				<-gate
+			default:
+			}
+		}
 		if w, gate := r.intercept(command.Array); w != nil {
 			select {
 			case <-w.release:
@@ -157,6 +167,18 @@ func (r *relay) holdWrites() (first *heldWrite, release func()) {
 		defer r.mu.Unlock()
 		close(r.gate)
 		r.gate = nil
+	}
+}
+
+// duringCheck waits for the first command of the next health check, and delays it while f runs.
+func (r *relay) duringCheck(f func()) {
+	gate := make(chan struct{})
+	defer close(gate)
+	select {
+	case r.checks <- gate:
+		f()
+	case <-time.After(timeout):
+		r.t.Fatal("timed out waiting for a health check")
 	}
 }
 

@@ -53,15 +53,15 @@ type server struct {
 	cmd    *exec.Cmd
 	stdin  io.Writer
 	stdout *bufio.Reader
-	down   atomic.Bool // stopped or frozen
+	log    strings.Builder // complete and safe to read once the process has ended
+	down   atomic.Bool     // stopped or frozen
 }
 
 func startServer(t testing.TB, flags ...string) *server {
 	t.Helper()
 	args := append([]string{"serve", "--addr", "127.0.0.1:0", "--trusted-proxy", "127.0.0.1"}, flags...)
 	s := &server{cmd: exec.Command(os.Args[0], args...)}
-	var log strings.Builder
-	s.cmd.Stderr = &log
+	s.cmd.Stderr = &s.log
 	s.cmd.Env = []string{serverEnv + "=1"} // inherit no LOCKSTEP_ settings
 	s.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	stdout, err := s.cmd.StdoutPipe()
@@ -72,11 +72,11 @@ func startServer(t testing.TB, flags ...string) *server {
 	realtest.Must(t, s.cmd.Start())
 	t.Cleanup(func() {
 		s.kill()
-		if strings.Contains(log.String(), "panic") || strings.Contains(log.String(), "DATA RACE") {
+		if strings.Contains(s.log.String(), "panic") || strings.Contains(s.log.String(), "DATA RACE") {
 			t.Errorf("server %d panicked or had a data race", s.pid())
 		}
 		if t.Failed() {
-			t.Logf("log of server %d:\n%s", s.pid(), &log)
+			t.Logf("log of server %d:\n%s", s.pid(), &s.log)
 		}
 	})
 	defer s.killAfterTimeout().Stop()
