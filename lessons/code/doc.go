@@ -18,7 +18,9 @@
 // TestFaults injects faults into every complete file of a lesson, and TestCompleteJob into the job
 // of "Before you ship"; see .ci/README.md.
 //
-// This package's tests run every sample against real Redis servers. They call the Go samples
-// directly, and run the JavaScript ones through *.test.mjs, on Node.js with the packages in
-// package-lock.json. Neither the tests nor those packages are embedded.
+// The tests in tests/internal run every sample against real Redis servers. They call the Go samples
+// directly, and run the JavaScript ones through the *.test.mjs files here and in tests/js, on
+// Node.js with the packages in package-lock.json. Put a new JavaScript test in tests/js. Neither
+// the tests nor those packages are embedded. The Go tests' folder is named internal to keep it out
+// of the released API.
 package code

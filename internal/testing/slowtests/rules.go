@@ -65,8 +65,9 @@ const (
 	sharedByAll = "go.mod go.sum .ci/tools .ci/libraries"
 
 	sharedBySamples = `internal/samplefile lessons/code/shared lessons/code/internal lessons/code/package*.json
-		lessons/code/fault* lessons/code/files_test.go lessons/code/java_test.go lessons/code/postgres_test.go
-		lessons/code/pod* lessons/code/testdata/callers/*.*`
+		lessons/code/tests/internal/fault* lessons/code/tests/internal/files_test.go
+		lessons/code/tests/internal/java_test.go lessons/code/tests/internal/postgres_test.go
+		lessons/code/tests/js/pod* lessons/code/testdata/callers/*.*`
 
 	// The complete job has its own test, and no other sample uses it.
 	completeJob = "lessons/code/internal/job lessons/code/before-you-ship"

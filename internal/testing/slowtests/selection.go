@@ -58,8 +58,8 @@ func selectTests(files []testFile, changed []string) (selected []testFile, leftO
 // faultsTest has a subtest LANGUAGE/FOLDER/FILE for each sample, and LANGUAGE/control/NAME.
 const faultsTest = "^TestFaults$"
 
-// simulatedOnly is code that no lesson shows as a sample.
-const simulatedOnly = "lessons/code/exercises lessons/code/drivers"
+// notSamples is code that no lesson shows as a sample.
+const notSamples = "lessons/code/exercises lessons/code/drivers lessons/code/tests"
 
 var sampleFolder = regexp.MustCompile(`^lessons/code/(?:testdata/callers/)?([\w-]+)/`)
 
@@ -68,7 +68,7 @@ func faultPatterns(changed []string) (patterns []string) {
 	for _, file := range changed {
 		folder := sampleFolder.FindStringSubmatch(file)
 		switch {
-		case folder == nil, matches(simulatedOnly, file):
+		case folder == nil, matches(notSamples, file):
 		case path.Ext(file) == ".java": // Java samples use each other's classes
 			patterns = append(patterns, faultsTest+"/^java$")
 		default:

@@ -21,8 +21,8 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 		checks    = "server/cli ^TestDriverStyles$"
 		languages = "server/cli ^TestInstalledLibraries$"
 		exercises = "server/internal/course/grading ^TestCourseOthers$"
-		samples   = "lessons/code ^TestJavaSamples$"
-		faults    = "lessons/code ^TestFaults$"
+		samples   = "lessons/code/tests/internal ^TestJavaSamples$"
+		faults    = "lessons/code/tests/internal ^TestFaults$"
 		runOnce   = faults + "//^(run-once|control)$"
 		rooms     = "server/internal/classroom/clustertest ^TestSmallFailover$"
 		demo      = "server/demo ^TestFailover$"
@@ -66,6 +66,13 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 		if (leftOut == nil) != (changed == "go.sum") {
 			t.Errorf("after a change to %s, it reports leaving out %q", changed, leftOut)
 		}
+	}
+}
+
+func TestAnEditedTestIsNotASample(t *testing.T) {
+	got := faultPatterns([]string{"lessons/code/tests/js/once.test.mjs", "lessons/code/tests/internal/once_test.go"})
+	if got != nil {
+		t.Errorf("it injects faults into %q", got)
 	}
 }
 
@@ -114,7 +121,7 @@ func TestEveryGlobMatchesAFile(t *testing.T) {
 
 func TestChangesComeFromGit(t *testing.T) {
 	t.Chdir(t.TempDir())
-	files := []testFile{{path: "lessons/code/lock_test.go", tag: "samples", patterns: []string{"^TestLock$"}}}
+	files := []testFile{{path: "lessons/code/tests/internal/lock_test.go", tag: "samples", patterns: []string{"^TestLock$"}}}
 	if got := affectedSince("HEAD", files); len(got) != 1 {
 		t.Errorf("without history, it selects %v", got)
 	}
