@@ -1,4 +1,4 @@
-package sim_test
+package repotest
 
 import (
 	"os/exec"
@@ -10,7 +10,7 @@ import (
 	"lockstep/internal/testing/testenv"
 )
 
-// layers states the order of all packages, as docs/architecture.md shows it. A package may
+// layers states the order of all packages, as internal/README.md shows it. A package may
 // import only from its own layer and earlier ones. It belongs to the closest listed folder.
 var layers = []struct {
 	name    string

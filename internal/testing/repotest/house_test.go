@@ -1,4 +1,4 @@
-package sim_test
+package repotest
 
 import (
 	"bytes"
@@ -92,7 +92,7 @@ func (p *pkg) testImports() []string { return slices.Concat(p.TestImports, p.XTe
 func goList(t *testing.T, env []string, args ...string) []pkg {
 	t.Helper()
 	cmd := exec.Command("go", append([]string{"list", "-json=ImportPath,Dir,Export,GoFiles,Imports,Deps,TestImports,XTestImports,Standard"}, args...)...)
-	cmd.Dir = ".."
+	cmd.Dir = testenv.ModuleRoot()
 	cmd.Env = append(os.Environ(), env...)
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr

@@ -1,4 +1,4 @@
-package sim_test
+package repotest
 
 import (
 	"fmt"
@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testing/testenv"
 )
 
 // hidesStatement reports whether the header of an if has a statement that its condition does not read.
@@ -96,12 +98,13 @@ func crowdedLines(t *testing.T, name string, src any) (lines []string) {
 func TestLinesSayOneThing(t *testing.T) {
 	t.Parallel()
 	checked := 0
-	err := filepath.WalkDir("..", func(path string, entry fs.DirEntry, err error) error {
+	root := testenv.ModuleRoot()
+	err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
 		name := entry.Name()
-		hidden := strings.HasPrefix(name, ".") && path != ".."
+		hidden := strings.HasPrefix(name, ".") && path != root
 		if entry.IsDir() && (hidden || name == "node_modules" || name == "testdata") {
 			return fs.SkipDir
 		}
