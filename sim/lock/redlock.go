@@ -1,8 +1,8 @@
 package lock
 
-// acquire makes one attempt at Redlock, as described in
+// acquire makes one attempt at Redlock, and returns nil if it fails. See
 // https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/.
-// It returns nil if the lock was not acquired.
+// A lock with fencing or a library's quirks runs redlock_options.go instead.
 func (r textbookRedlock) acquire(env Env) *lease {
 	token := env.Token()
 	quorum := len(r.Nodes)/2 + 1
