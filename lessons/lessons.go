@@ -25,7 +25,7 @@ package lessons
 
 import "embed"
 
-// FS is the embedded tree.
+// FS is the embedded tree. A lesson's name includes its language, which leaves out README.md.
 //
-//go:embed *.md code/*/*.go code/*/*.java code/*/*.mjs code/drivers code/exercises code/internal habits matrix pages phrases questions scenarios glossary.yaml playground.yaml talks.yaml
+//go:embed *.*.md code/*/*.go code/*/*.java code/*/*.mjs code/drivers code/exercises code/internal habits matrix pages phrases questions scenarios glossary.yaml playground.yaml talks.yaml
 var FS embed.FS

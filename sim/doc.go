@@ -2,6 +2,5 @@
 // run) produce identical traces (package trace), natively and in WebAssembly.
 //
 // Start with lock/redlock.go, then trace/kind.go and world/engine.go.
-// docs/architecture.md lists the packages, and README.md explains how to add things.
-// The tests in this package enforce the import direction and the rules for determinism.
+// README.md lists the packages and the rules for determinism, and explains how to add things.
 package sim

@@ -21,7 +21,7 @@ var (
 	exampleFault   = regexp.MustCompile(`(?m)^\{"(?:at|when)":.*`)
 )
 
-// TestManualExamples follows the conventions at the end of docs/architecture.md.
+// TestManualExamples follows the conventions under "The manual" in .ci/README.md.
 func TestManualExamples(t *testing.T) {
 	pages, _ := filepath.Glob("../../docs/*.md")
 	if len(pages) == 0 {

@@ -33,10 +33,25 @@ var Merged = map[string]string{
 
 // formerAnchors lists, by page and heading, the released anchors whose subject that heading now covers.
 var formerAnchors = map[string]map[string][]string{
+	"architecture": {
+		"from-a-click-to-its-picture": {"the-path-of-a-request"},
+		"packages": {
+			"browser-wasm-and-web", "causes", "from-a-program-to-its-finding", "history", "rooms", "rooms-on-several-servers",
+			"server-server", "server-state", "simulator-sim", "the-next-step", "the-projects-words",
+		},
+		"invariants": {"determinism", "simulated-redis"},
+		"extending-lockstep": {
+			"adding-a-fault", "adding-a-requirement", "adding-other-things", "house-style", "the-manual", "where-to-add-things",
+		},
+	},
 	"authoring": {
 		"1-create-the-files":  {"3-write-the-exercises-programs"},
 		"3-write-the-lesson":  {"4-write-the-lesson"},
 		"4-check-and-publish": {"5-check-and-publish"},
+	},
+	"building": {
+		"releases": {"npm-packages", "systemd", "untested-targets"},
+		"checks":   {"browser-tests", "failover-tests"},
 	},
 	"check":       {"the-check-command": {"checking-a-lock"}},
 	"hosting":     {"server-reference": {"hosting"}},

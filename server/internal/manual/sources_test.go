@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	contributorPages = []string{"architecture.md", "building.md", "performance.md"}
+	contributorPages = []string{"architecture.md", "building.md", "contributing.md", "performance.md"}
 
 	// pathPattern matches a relative path that has a folder, even if it starts with ./ or ../.
 	pathPattern = regexp.MustCompile(`(?:^|[^\w/.-])(?:\.\.?/)*(\.?[\w-]+(?:/[\w.-]*[\w-])+)`)
