@@ -1,7 +1,9 @@
 package testenv
 
 import (
+	"flag"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -40,9 +42,13 @@ func (table *Table) Sampled(oneIn int) *Table {
 	return table
 }
 
-// Has reports whether the named case is in this part.
+// Has reports whether the named case is in this part. If -run names subtests, the quick part has
+// every case and go test selects among them, so that any case runs by its name without a build tag.
 func (table *Table) Has(name string) bool {
 	table.seen = append(table.seen, name)
+	if table.part == Chosen && strings.Contains(flag.Lookup("test.run").Value.String(), "/") {
+		return true
+	}
 	if slices.Contains(table.chosen, name) {
 		return table.part == Chosen
 	}

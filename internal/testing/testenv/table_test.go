@@ -1,18 +1,32 @@
 package testenv
 
 import (
+	"flag"
 	"strings"
 	"testing"
 )
 
 func TestPartsDivideATable(t *testing.T) {
-	for part, want := range map[Part]string{Chosen: "bd", Others: "ac"} {
-		table, got := NewTable(t, part, "b", "d"), ""
+	run := flag.Lookup("test.run").Value
+	defer run.Set(run.String())
+	for _, row := range []struct {
+		pattern string
+		part    Part
+		want    string
+	}{
+		{"", Chosen, "bd"},
+		{"", Others, "ac"},
+		{"TestX|TestY", Chosen, "bd"},
+		{"TestX/a", Chosen, "abcd"}, // go test selects among them
+		{"TestXOthers/a", Others, "ac"},
+	} {
+		run.Set(row.pattern)
+		table, got := NewTable(t, row.part, "b", "d"), ""
 		for name := range strings.FieldsSeq("a b c d") {
 			table.Run(name, func(*testing.T) { got += name })
 		}
-		if got != want {
-			t.Errorf("part %d ran %q, want %q", part, got, want)
+		if got != row.want {
+			t.Errorf("with -run %q, part %d ran %q, want %q", row.pattern, row.part, got, row.want)
 		}
 	}
 }
