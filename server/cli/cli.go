@@ -44,24 +44,29 @@ func usagef(format string, args ...any) error {
 	return &usageError{fmt.Sprintf(format, args...)}
 }
 
-// commands is the command line's grammar, for kong.
+// commands is the command line's grammar, for kong. The help lists the groups in this order.
 type commands struct {
 	Version kong.VersionFlag `help:"Print the version."`
 
-	Teach       teachCommand       `kong:"cmd,set='addr=:8080',set='demos=true',help='Give a talk from this computer, with votes on phones.'"`
-	Serve       serveCommand       `kong:"cmd,set='addr=localhost:8080',set='demos=false',help='Start the web server.'"`
-	Backup      backupCommand      `cmd:"" help:"Back up the SQLite database, even while the server runs."`
-	CopyToRedis copyToRedisCommand `cmd:"" help:"Copy the rooms and progress in a data folder to Redis."`
-	Scenarios   scenariosCommand   `cmd:"" help:"List the available scenarios."`
-	Run         runCommand         `cmd:"" help:"Simulate a scenario and print its events and verdict."`
-	Check       checkCommand       `cmd:"" help:"Check the Redis locks in a project or a file, and point at their bugs."`
-	Explore     exploreCommand     `cmd:"" help:"Search for the smallest set of faults that breaks a lock."`
-	Matrix      matrixCommand      `cmd:"" help:"Run every failure scenario against every kind of lock."`
-	New         newCommand         `cmd:"" help:"Create a lesson, a scenario or the program for a check from a starter."`
-	Lint        lintCommand        `cmd:"" help:"Check lessons, scenarios and translations for errors."`
-	Sandbox     sandboxCommand     `cmd:"" help:"Serve a simulated cluster to real Redis clients."`
-	Demo        demoCommand        `cmd:"" help:"Run a demo with real Redis processes, or list the demos."`
-	Live        liveCommand        `cmd:"" help:"Run lock clients against your own Redis servers."`
+	Teach teachCommand `kong:"cmd,group='Learn and teach:',set='addr=:8080',set='demos=true',help='Give a talk from this computer, with votes on phones.'"`
+	Serve serveCommand `kong:"cmd,group='Learn and teach:',set='addr=localhost:8080',set='demos=false',help='Start the web server.'"`
+
+	Scenarios scenariosCommand `cmd:"" group:"Simulate:" help:"List the available scenarios."`
+	Run       runCommand       `cmd:"" group:"Simulate:" help:"Simulate a scenario and print its events and verdict."`
+	Matrix    matrixCommand    `cmd:"" group:"Simulate:" help:"Run every failure scenario against every kind of lock."`
+
+	Check   checkCommand   `cmd:"" group:"Test your own lock:" help:"Check the Redis locks in a project or a file, and point at their bugs."`
+	Explore exploreCommand `cmd:"" group:"Test your own lock:" help:"Search for the smallest set of faults that breaks a lock."`
+	Sandbox sandboxCommand `cmd:"" group:"Test your own lock:" help:"Serve a simulated cluster to real Redis clients."`
+
+	Demo demoCommand `cmd:"" group:"Use real Redis:" help:"Run a demo with real Redis processes, or list the demos."`
+	Live liveCommand `cmd:"" group:"Use real Redis:" help:"Run lock clients against your own Redis servers."`
+
+	New  newCommand  `cmd:"" group:"Write lessons:" help:"Create a lesson, a scenario or the program for a check from a starter."`
+	Lint lintCommand `cmd:"" group:"Write lessons:" help:"Check lessons, scenarios and translations for errors."`
+
+	Backup      backupCommand      `cmd:"" group:"Maintain a server:" help:"Back up the SQLite database, even while the server runs."`
+	CopyToRedis copyToRedisCommand `cmd:"" group:"Maintain a server:" help:"Copy the rooms and progress in a data folder to Redis."`
 }
 
 // environment is the context and the output streams of a command.
@@ -128,6 +133,7 @@ func execute(env *environment, args []string) (err error) {
 	if err := checkUTF8(args); err != nil {
 		return err
 	}
+	args = expandHelpAndVersion(args)
 	command, err := parser.Parse(args)
 	if err != nil {
 		if hint := suggestDashesFor(args, err); hint != nil {
@@ -140,6 +146,15 @@ func execute(env *environment, args []string) (err error) {
 		env.afterDashes = args[i+1:]
 	}
 	return command.Run(env)
+}
+
+// expandHelpAndVersion turns a first argument help or version into its flag. The flag stays first,
+// because at the end of help check -- COMMAND it would be an argument, and the command would run.
+func expandHelpAndVersion(args []string) []string {
+	if len(args) > 0 && (args[0] == "help" || args[0] == "version") {
+		return append([]string{"--" + args[0]}, args[1:]...)
+	}
+	return args
 }
 
 // panicError reports a panic as a bug in Lockstep.

@@ -45,7 +45,7 @@ type newCommand struct {
 	Talk     newTalkCommand     `cmd:"" help:"Create a talk with a figure, a poll and a round."`
 	Exercise newExerciseCommand `cmd:"" help:"Create a lesson with a code exercise."`
 	Scenario newScenarioCommand `cmd:"" help:"Create a scenario."`
-	Check    newCheckCommand    `cmd:"" help:"Create a program that calls your lock, for lockstep check -- COMMAND."`
+	Check    newCheckCommand    `cmd:"" group:"Test your own lock:" help:"Create a program that calls your lock, for lockstep check -- COMMAND."`
 }
 
 type starterFolder struct {

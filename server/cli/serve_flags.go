@@ -13,28 +13,29 @@ import (
 )
 
 type serveCommand struct {
-	Addr string `placeholder:"HOST:PORT" default:"${addr}" env:"LOCKSTEP_ADDR" help:"Address to listen on. Use :8080 for all interfaces, or port 0 for any free port. Default: ${default}."`
+	Addr     string `placeholder:"HOST:PORT" default:"${addr}" env:"LOCKSTEP_ADDR" help:"Address to listen on. Use :8080 for all interfaces, or port 0 for any free port. Default: ${default}."`
+	dataFlag `embed:""`
+	Watch    bool `env:"LOCKSTEP_WATCH" help:"For authors: reload when a file is saved, and show errors in the page. Without --data, reads ./lessons."`
 
-	TLSCert         string        `name:"tls-cert" placeholder:"FILE" env:"LOCKSTEP_TLS_CERT" help:"Serve HTTPS with this PEM certificate chain."`
-	TLSKey          string        `name:"tls-key" placeholder:"FILE" env:"LOCKSTEP_TLS_KEY" help:"PEM private key for --tls-cert."`
-	InstructorToken string        `placeholder:"TOKEN" env:"LOCKSTEP_INSTRUCTOR_TOKEN" help:"Token required to open a room or create a class. By default, anyone can."`
-	TrustedProxy    []string      `placeholder:"CIDR" env:"LOCKSTEP_TRUSTED_PROXY" help:"Proxies whose X-Forwarded-* headers are trusted, such as 127.0.0.1 or 10.0.0.0/8."`
-	PublicURL       string        `name:"public-url" placeholder:"URL" env:"LOCKSTEP_PUBLIC_URL" help:"URL that browsers use. Set it if a proxy serves Lockstep under a path or rewrites the Host header."`
-	FrameAncestors  []string      `placeholder:"SITE" env:"LOCKSTEP_FRAME_ANCESTORS" help:"Sites that may embed public pages: origins such as https://lms.example.org, self or none. By default, any site can."`
-	RoomSilence     time.Duration `default:"2h" placeholder:"DURATION" env:"LOCKSTEP_ROOM_SILENCE" help:"End a room after this long without activity. Default: ${default}."`
-	RoomKeep        time.Duration `default:"168h" placeholder:"DURATION" env:"LOCKSTEP_ROOM_KEEP" help:"Delete a room and its answers this long after it ends. Default: ${default}."`
-	Watch           bool          `env:"LOCKSTEP_WATCH" help:"For authors: reload when a file is saved, and show errors in the page. Without --data, reads ./lessons."`
-	MaxSyncProfiles int           `default:"2000" placeholder:"N" env:"LOCKSTEP_MAX_SYNC_PROFILES" help:"Maximum number of learners who can sync their progress; 0 accepts no new ones. Default: ${default}."`
-	MaxRooms        int           `default:"1000" placeholder:"N" env:"LOCKSTEP_MAX_ROOMS" help:"Limit on open rooms, across all servers. Default: ${default}."`
-	MaxClasses      int           `default:"500" placeholder:"N" env:"LOCKSTEP_MAX_CLASSES" help:"Limit on classes, across all servers; 0 accepts no new ones. Default: ${default}."`
-	NoPrograms      bool          `env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
-	Demos           bool          `default:"${demos}" env:"LOCKSTEP_DEMOS" help:"Let a presenter who has the printed key or link start live demos in a room. They run real processes on this machine. Default: ${default}."`
+	TLSCert         string   `group:"Public server:" name:"tls-cert" placeholder:"FILE" env:"LOCKSTEP_TLS_CERT" help:"Serve HTTPS with this PEM certificate chain."`
+	TLSKey          string   `group:"Public server:" name:"tls-key" placeholder:"FILE" env:"LOCKSTEP_TLS_KEY" help:"PEM private key for --tls-cert."`
+	InstructorToken string   `group:"Public server:" placeholder:"TOKEN" env:"LOCKSTEP_INSTRUCTOR_TOKEN" help:"Token required to open a room or create a class. By default, anyone can."`
+	TrustedProxy    []string `group:"Public server:" placeholder:"CIDR" env:"LOCKSTEP_TRUSTED_PROXY" help:"Proxies whose X-Forwarded-* headers are trusted, such as 127.0.0.1 or 10.0.0.0/8."`
+	PublicURL       string   `group:"Public server:" name:"public-url" placeholder:"URL" env:"LOCKSTEP_PUBLIC_URL" help:"URL that browsers use. Set it if a proxy serves Lockstep under a path or rewrites the Host header."`
+	FrameAncestors  []string `group:"Public server:" placeholder:"SITE" env:"LOCKSTEP_FRAME_ANCESTORS" help:"Sites that may embed public pages: origins such as https://lms.example.org, self or none. By default, any site can."`
+	NoPrograms      bool     `group:"Public server:" env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
+
+	RoomSilence     time.Duration `group:"Rooms, classes and progress:" default:"2h" placeholder:"DURATION" env:"LOCKSTEP_ROOM_SILENCE" help:"End a room after this long without activity. Default: ${default}."`
+	RoomKeep        time.Duration `group:"Rooms, classes and progress:" default:"168h" placeholder:"DURATION" env:"LOCKSTEP_ROOM_KEEP" help:"Delete a room and its answers this long after it ends. Default: ${default}."`
+	MaxRooms        int           `group:"Rooms, classes and progress:" default:"1000" placeholder:"N" env:"LOCKSTEP_MAX_ROOMS" help:"Limit on open rooms, across all servers. Default: ${default}."`
+	MaxClasses      int           `group:"Rooms, classes and progress:" default:"500" placeholder:"N" env:"LOCKSTEP_MAX_CLASSES" help:"Limit on classes, across all servers; 0 accepts no new ones. Default: ${default}."`
+	MaxSyncProfiles int           `group:"Rooms, classes and progress:" default:"2000" placeholder:"N" env:"LOCKSTEP_MAX_SYNC_PROFILES" help:"Maximum number of learners who can sync their progress; 0 accepts no new ones. Default: ${default}."`
+	Demos           bool          `group:"Rooms, classes and progress:" default:"${demos}" env:"LOCKSTEP_DEMOS" help:"Let a presenter who has the printed key or link start live demos in a room. They run real processes on this machine. Default: ${default}."`
+
+	redisFlags `embed:"" group:"Several servers:"`
+	tutorFlags `embed:"" group:"AI tutor:"`
 
 	Assets string `hidden:"" env:"LOCKSTEP_ASSETS" placeholder:"DIR" help:"For make dev: serve the browser client from this folder, which web/build writes."`
-
-	redisFlags `embed:""`
-	tutorFlags `embed:""`
-	dataFlag   `embed:""`
 
 	page     localPages // set by run --web and check --web
 	teaching *teaching  // set by teach
