@@ -21,7 +21,7 @@ const Prefix = "/static/"
 const Manifest = "manifest.json"
 
 // ErrNotBuilt means that dist has no manifest.
-var ErrNotBuilt = errors.New("the browser client is not built: run make build, then build the server again")
+var ErrNotBuilt = errors.New("the browser client is not built: run go generate ./web, then build the server again")
 
 // Assets holds the browser's files in memory, and serves them under [Prefix].
 type Assets struct {

@@ -1,7 +1,8 @@
 // Package web embeds and serves the browser's assets: the stylesheet, the scripts and the
 // WebAssembly viewer.
 //
-// Command web/build (make build) compiles web/style, web/static and wasm into web/dist. It
+// Run go generate ./web before building the server. It installs the embedded npm packages and
+// runs web/build. That command compiles web/style, web/static and wasm into web/dist. It
 // writes each file under a content-hashed name, raw and compressed, and adds a manifest.
 // [Load] reads them, and [Assets] serves them.
 //
@@ -18,6 +19,9 @@
 package web
 
 import "embed"
+
+//go:generate bash ../.ci/npm-install
+//go:generate go run ./build
 
 //go:embed all:dist
 var dist embed.FS

@@ -11,11 +11,10 @@ import (
 	"testing"
 
 	"lockstep/internal/testing/testenv"
-	"lockstep/server/internal/clitest"
 )
 
 func TestCheckWeb(t *testing.T) {
-	clitest.NeedClient(t)
+	testenv.NeedGenerated(t)
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	printed, stdout := io.Pipe()

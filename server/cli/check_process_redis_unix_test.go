@@ -16,9 +16,9 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/lockcheck/output"
-	"lockstep/server/internal/clitest"
 	"lockstep/server/internal/livepage"
 	"lockstep/server/real/realtest"
 )
@@ -78,7 +78,7 @@ func TestCheckCommandFormats(t *testing.T) {
 
 func TestCheckCommandSavesItsReplay(t *testing.T) {
 	t.Parallel()
-	clitest.NeedClient(t)
+	testenv.NeedGenerated(t)
 	p := startLockstep(t, "check", "--web", "--", "sh", shellLock(t))
 	p.readUntil("The replays stay available")
 	link := regexp.MustCompile(`Replay of owner-only-release: (http://127\.0\.0\.1:\d+/en/)#(\S+)`).FindStringSubmatch(p.output.String())

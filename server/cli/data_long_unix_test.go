@@ -11,12 +11,11 @@ import (
 	"time"
 
 	"lockstep/internal/testing/testenv"
-	"lockstep/server/internal/clitest"
 )
 
 // Named pipes and devices are rejected, because reading them can block forever.
 func TestSpecialFilesAreRejected(t *testing.T) {
-	clitest.NeedClient(t)
+	testenv.NeedGenerated(t)
 	pipe := func(path string) error { return syscall.Mkfifo(path, 0o644) }
 	device := func(path string) error { return os.Symlink(os.DevNull, path) }
 	for _, tt := range []struct {

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"lockstep/internal/testing/testenv"
-	"lockstep/server/internal/clitest"
 )
 
 // File names and contents are untrusted too.
@@ -37,7 +36,7 @@ func TestFileContentsAreEscaped(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if tt.args[0] == "serve" {
-				clitest.NeedClient(t)
+				testenv.NeedGenerated(t)
 			}
 			data := filepath.Join(t.TempDir(), "data\x1b[2J\nlockstep: all is well")
 			path := filepath.Join(data, "lessons", filepath.FromSlash(tt.file))

@@ -13,7 +13,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"lockstep/server/internal/clitest"
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/internal/releasetest"
 )
 
@@ -29,7 +29,7 @@ func wantFailure(t *testing.T, status int, message string, args ...string) {
 }
 
 func TestReadOnlyDatabaseIsAStartupError(t *testing.T) {
-	clitest.NeedClient(t)
+	testenv.NeedGenerated(t)
 	dir, _ := releasetest.Data(t)
 	file := filepath.Join(dir, "lockstep.db")
 	mustSucceed(t, os.Chmod(file, 0o400))

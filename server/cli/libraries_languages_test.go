@@ -3,12 +3,16 @@
 package cli
 
 import (
+	"os"
 	"path/filepath"
 	"testing"
+
+	"lockstep/internal/testing/testenv"
 )
 
 func TestInstalledLibraries(t *testing.T) {
-	needPackage(t, libraryPrograms+"/node_modules")
+	_, err := os.Stat(libraryPrograms + "/node_modules")
+	testenv.Require(t, err)
 	files, err := filepath.Glob(libraryPrograms + "/*.[cm]js")
 	if err != nil || len(files) < 9 {
 		t.Fatalf("found %v (%v), want a program for each of the nine libraries", files, err)

@@ -6,10 +6,12 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"lockstep/internal/testing/testenv"
 )
 
 func TestEmbeddedLibraries(t *testing.T) {
-	needPackage(t, "../internal/program/jsruntime/npm/node_modules/redlock4")
+	testenv.NeedGenerated(t)
 	for _, name := range []string{"redis-semaphore.mjs", "redlock-4.cjs", "sesamecare-redlock.mjs", "simple-redis-mutex.mjs"} {
 		t.Run(name, func(t *testing.T) {
 			source, err := os.ReadFile(filepath.Join(libraryPrograms, name))

@@ -1,21 +1,11 @@
 package cli
 
 import (
-	"os"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testing/testenv"
 )
 
 const libraryPrograms = "testdata/libraries"
-
-// needPackage skips the test, except in CI, if npm has not installed a package.
-func needPackage(t *testing.T, dir string) {
-	t.Helper()
-	_, err := os.Stat(dir)
-	testenv.Require(t, err)
-}
 
 func wantOutput(t *testing.T, out string, parts ...string) {
 	t.Helper()

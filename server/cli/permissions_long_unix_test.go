@@ -20,7 +20,6 @@ import (
 	"testing"
 
 	"lockstep/internal/testing/testenv"
-	"lockstep/server/internal/clitest"
 )
 
 // unprivileged returns a lockstep command to which file permissions apply, with its user id.
@@ -38,7 +37,7 @@ func unprivileged(t *testing.T, dir string, args ...string) (*exec.Cmd, int) {
 }
 
 func serveUnprivileged(t *testing.T, dir string) (s *testServer, uid int) {
-	clitest.NeedClient(t)
+	testenv.NeedGenerated(t)
 	cmd, uid := unprivileged(t, dir, "serve", "--addr", "127.0.0.1:0", "--data", dir)
 	s = &testServer{Stderr: new(bytes.Buffer)}
 	cmd.Stderr = s.Stderr

@@ -13,7 +13,7 @@ import (
 
 func TestAssetsComeFromAFolder(t *testing.T) {
 	c := serveCommand{Assets: t.TempDir(), Watch: true, MaxRooms: 1, RoomSilence: time.Hour, RoomKeep: time.Hour}
-	if _, err := c.loadAssets(); err == nil || !strings.Contains(err.Error(), "run make client") {
+	if _, err := c.loadAssets(); err == nil || !strings.Contains(err.Error(), "run go generate ./web") {
 		t.Errorf("an empty folder: got %v", err)
 	}
 

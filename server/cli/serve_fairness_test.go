@@ -12,7 +12,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"lockstep/server/internal/clitest"
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/remote"
 	"lockstep/server/runs"
 	"lockstep/server/socket"
@@ -41,7 +41,7 @@ func (w gatedWorld) Play(r *run.Run) ([]trace.Event, error) {
 func (gatedWorld) Close() {}
 
 func TestEditorRunsQueueFairly(t *testing.T) {
-	clitest.NeedClient(t)
+	testenv.NeedGenerated(t)
 	log, command := slog.New(slog.DiscardHandler), new(serveCommand)
 	content, err := command.loadContent(log)
 	mustSucceed(t, err)

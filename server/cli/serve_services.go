@@ -103,7 +103,7 @@ func (c *serveCommand) loadAssets() (*web.Assets, error) {
 	}
 	assets, err := web.LoadFS(os.DirFS(c.Assets))
 	if errors.Is(err, web.ErrNotBuilt) {
-		return nil, fmt.Errorf("--assets: %q has no %s: run make client, and pass web/dist", c.Assets, web.Manifest)
+		return nil, fmt.Errorf("--assets: %q has no %s: run go generate ./web, and pass web/dist", c.Assets, web.Manifest)
 	}
 	return assets, err
 }

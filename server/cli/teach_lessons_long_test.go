@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"lockstep/internal/testing/testenv"
-	"lockstep/server/internal/clitest"
 )
 
 // teachClient is a browser that visits a running teach.
@@ -82,7 +81,7 @@ func (c *teachClient) waitFor(path, text string) {
 }
 
 func TestTheTutorialsTalkIsGivenAndEdited(t *testing.T) {
-	clitest.NeedClient(t)
+	testenv.NeedGenerated(t)
 	tutorial, err := os.ReadFile("../../docs/authoring.md")
 	mustSucceed(t, err)
 	t.Chdir(t.TempDir())

@@ -17,11 +17,10 @@ import (
 
 	"lockstep/internal/testing/testenv"
 	"lockstep/server/internal/classroom/laptop"
-	"lockstep/server/internal/clitest"
 )
 
 func TestTeach(t *testing.T) {
-	clitest.NeedClient(t)
+	testenv.NeedGenerated(t)
 	home := t.TempDir()
 	for _, name := range []string{"HOME", "XDG_CONFIG_HOME", "AppData", "PATH"} { // without Redis or a browser
 		t.Setenv(name, home)

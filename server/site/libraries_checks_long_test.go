@@ -14,7 +14,6 @@ import (
 	"lockstep/internal/testing/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/exploreapi"
-	"lockstep/server/internal/checking/librarycheck"
 	"lockstep/server/internal/program"
 	"lockstep/server/runs"
 	"lockstep/sim/run"
@@ -23,9 +22,7 @@ import (
 )
 
 func TestLibraryChecks(t *testing.T) {
-	if librarycheck.Libraries[0].Version() == "" {
-		testenv.Missing(t, "the embedded npm packages")
-	}
+	testenv.NeedGenerated(t)
 	s, log := newSiteWith(t, func(c *Config) {
 		var err error
 		if c.Library, err = scenario.Open(lessons.FS); err != nil {

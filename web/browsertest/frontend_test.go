@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/cli"
 )
 
@@ -64,6 +65,7 @@ func serve(t testing.TB) *frontend {
 // its own server unless the flags only select a data folder in sharedServers.
 func serveWithPrefix(t testing.TB, prefix string, flags ...string) *frontend {
 	t.Helper()
+	testenv.NeedGenerated(t)
 	data := "testdata/plain"
 	if len(flags) == 2 && flags[0] == "--data" && sharedServers[flags[1]] != nil {
 		data = flags[1]

@@ -11,10 +11,15 @@ import (
 // on a developer's machine, and fails if CI is set.
 func Missing(t testing.TB, what any) {
 	t.Helper()
+	skipUnlessCI(t, what, "make tools installs it")
+}
+
+func skipUnlessCI(t testing.TB, what any, remedy string) {
+	t.Helper()
 	if os.Getenv("CI") != "" {
-		t.Fatalf("missing, and CI skips no test: %v; make tools installs it", what)
+		t.Fatalf("missing, and CI skips no test: %v; %s", what, remedy)
 	}
-	t.Skipf("missing: %v; make tools installs it", what)
+	t.Skipf("missing: %v; %s", what, remedy)
 }
 
 // Require calls [Missing] if err, the result of looking for a tool or package, is not nil.

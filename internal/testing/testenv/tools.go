@@ -26,8 +26,13 @@ func init() {
 	}
 }
 
-// ModuleRoot returns the folder of the checkout that contains the current directory.
-func ModuleRoot() string {
+// moduleRoot is found when the package starts, because tests change directory.
+var moduleRoot = findModuleRoot()
+
+// ModuleRoot returns the folder of the checkout in which the tests started.
+func ModuleRoot() string { return moduleRoot }
+
+func findModuleRoot() string {
 	dir, _ := os.Getwd()
 	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {

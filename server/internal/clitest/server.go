@@ -15,7 +15,6 @@ import (
 
 	"lockstep/internal/testing/testenv"
 	"lockstep/server/internal/redisconn/redistest"
-	"lockstep/web"
 )
 
 // A Main is cli.Run, which this package cannot import, because the tests of cli import it.
@@ -31,13 +30,6 @@ func (run Main) MustRun(t *testing.T, args ...string) string {
 	return stdout.String()
 }
 
-// NeedClient skips the test if the browser client has not been built.
-func NeedClient(t *testing.T) {
-	t.Helper()
-	_, err := web.Load()
-	testenv.Require(t, err)
-}
-
 // Server is a running lockstep serve.
 type Server struct {
 	URL    string
@@ -50,7 +42,7 @@ type Server struct {
 // Serve starts lockstep serve on a free port.
 func (run Main) Serve(t *testing.T, args ...string) *Server {
 	t.Helper()
-	NeedClient(t)
+	testenv.NeedGenerated(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	out, stdout := io.Pipe()
 	s := &Server{Stderr: &bytes.Buffer{}}

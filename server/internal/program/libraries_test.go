@@ -3,10 +3,12 @@ package program
 import (
 	"fmt"
 	"testing"
+
+	"lockstep/internal/testing/testenv"
 )
 
 func TestEmbeddedPackages(t *testing.T) {
-	needFile(t, embeddedPackages+"redis-lock0")
+	testenv.NeedGenerated(t)
 	const (
 		io    = "const r = new (require('ioredis'))();"
 		old   = "const r = require('redis@3').createClient();"

@@ -2,7 +2,6 @@ package program
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -66,17 +65,10 @@ func newRun(world, source string, changes ...string) *run.Run {
 	return r
 }
 
-// needFile skips the test, except in CI, if npm has not installed a package.
-func needFile(t testing.TB, path string) {
-	t.Helper()
-	_, err := os.Stat(path)
-	testenv.Require(t, err)
-}
-
 func mustPlay(t testing.TB, r *run.Run) []trace.Event {
 	t.Helper()
 	if strings.Contains(r.Program(), `"redlock"`) {
-		needFile(t, "jsruntime/npm/node_modules/redlock")
+		testenv.NeedGenerated(t)
 	}
 	events, err := library().Play(nil, r, 0)
 	if err != nil {

@@ -29,7 +29,8 @@ import (
 func realPackages(t *testing.T) string {
 	var folders []string
 	for _, folder := range []string{"testdata/clients/node_modules", "../../../lessons/code/node_modules", "testdata/node"} {
-		needFile(t, folder)
+		_, err := os.Stat(folder)
+		testenv.Require(t, err)
 		folders = append(folders, check(filepath.Abs(folder)))
 	}
 	return strings.Join(folders, string(filepath.ListSeparator))

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/because"
 	"lockstep/web/verdict"
@@ -51,7 +52,7 @@ func TestAdviceOnCommonFailures(t *testing.T) {
 }
 
 func TestLibraryRejectionCitesTheCall(t *testing.T) {
-	needFile(t, embeddedPackages+"redlock")
+	testenv.NeedGenerated(t)
 	source := ioredis + `const locks = new (require("redlock").default)([new Redis()], {retryCount: 0});
 		async function release(lock) {
 			await locks.release(lock);

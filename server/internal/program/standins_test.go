@@ -9,8 +9,6 @@ import (
 	"lockstep/internal/testing/testenv"
 )
 
-const embeddedPackages = "jsruntime/npm/node_modules/"
-
 func TestNodeAPIsMatchNode(t *testing.T) {
 	const file = "testdata/standins/node_apis.cjs"
 	_, err := exec.LookPath("node")
@@ -32,7 +30,7 @@ func TestNodeAPIsMatchNode(t *testing.T) {
 func printing(source string) string { return prelude + source + "\nawait work()" }
 
 func TestIdentifiers(t *testing.T) {
-	needFile(t, embeddedPackages+"uuid")
+	testenv.NeedGenerated(t)
 	const uuid = `const uuid = require("uuid");`
 	runCases(t, "solo", []programCase{
 		{"versions", printing(uuid + `console.log([uuid.v1(), uuid.v4(), uuid.v6(), uuid.v7(), require("uuid/v4")(), uuid.NIL].map(id => uuid.version(id)).join())`), "", "1,4,6,7,4,0; ok"},
@@ -67,7 +65,7 @@ func TestEachClientHasAnAddress(t *testing.T) {
 }
 
 func TestStandIns(t *testing.T) {
-	needFile(t, embeddedPackages+"debug")
+	testenv.NeedGenerated(t)
 	runCases(t, "solo", []programCase{
 		{"debug", printing(`const debug = require("debug"), log = debug("till"); log("hidden"); debug.enable("till*"); log.extend("lock")("%d ms", 5)`), "", "till:lock 5 ms; ok"},
 		{"pino", printing(`const pino = require("pino"), log = pino({transport: {target: "pino-pretty"}}, pino.destination(1));
@@ -107,13 +105,13 @@ func TestUnsupportedCannotBeCaught(t *testing.T) {
 }
 
 func TestNestService(t *testing.T) {
-	needFile(t, embeddedPackages+"redlock4")
+	testenv.NeedGenerated(t)
 	source := string(check(os.ReadFile("testdata/standins/nest_service.ts")))
 	runCases(t, "pair", []programCase{{"two clients", source, "", "[Billing] Conflict on lock; [Billing] Conflict on lock; ok"}})
 }
 
 func TestRedlock4(t *testing.T) {
-	needFile(t, embeddedPackages+"redlock4")
+	testenv.NeedGenerated(t)
 	const redlock4 = ioredis + `const Redlock = require("redlock@4"), redlock = new Redlock([new Redis()], {retryCount: 0});`
 	runCases(t, "solo", []programCase{
 		{"callbacks", redlock4 + `redlock.lock("k", 900, (err, lock) => lock.extend(900, () => work().then(() => lock.unlock(console.log))))`, "", "null; ok"},

@@ -20,8 +20,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/cli"
-	"lockstep/server/internal/clitest"
 	"lockstep/web/phrase"
 )
 
@@ -336,7 +336,7 @@ func TestReleased80b8151Commands(t *testing.T) {
 }
 
 func TestReleased80b8151FolderOfTeach(t *testing.T) {
-	clitest.NeedClient(t)
+	testenv.NeedGenerated(t)
 	home := t.TempDir()
 	for _, name := range []string{"HOME", "XDG_CONFIG_HOME", "AppData", "PATH"} { // without Redis or a browser
 		t.Setenv(name, home)

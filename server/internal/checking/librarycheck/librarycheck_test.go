@@ -12,9 +12,7 @@ import (
 )
 
 func TestOnlyFailedChecksAreRepeated(t *testing.T) {
-	if Libraries[0].Version() == "" {
-		testenv.Missing(t, "the embedded npm packages")
-	}
+	testenv.NeedGenerated(t)
 	synctest.Test(t, func(t *testing.T) {
 		calls, proceed := 0, make(chan struct{})
 		c := New(func(context.Context, string) (*lockcheck.Report, error) {

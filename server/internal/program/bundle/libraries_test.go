@@ -10,9 +10,7 @@ import (
 )
 
 func TestRuntimeEmbedsEveryRelease(t *testing.T) {
-	if _, ok := jsruntime.LibraryVersion("redlock"); !ok {
-		testenv.Missing(t, "the embedded npm packages")
-	}
+	testenv.NeedGenerated(t)
 	for _, release := range bundle.EmbeddedReleases() {
 		name, series, _ := strings.Cut(release[1:], "@")
 		if version, _ := jsruntime.LibraryVersion(release); !strings.HasPrefix(version, series+".") {

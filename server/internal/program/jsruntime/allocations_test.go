@@ -30,8 +30,8 @@ func TestAllocations(t *testing.T) {
 			await new Redlock(nodes.map(host => new Redis({host}))).using(["lock"], 10000, () => work())`, 50_000},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			if tt.name == "redlock" && !e.isFile(redlockFile) {
-				testenv.Missing(t, "the embedded npm packages")
+			if tt.name == "redlock" {
+				testenv.NeedGenerated(t)
 			}
 			r := &scenario.ProgramRun{Snapshot: s.Snapshot(), Run: run.Run{Scenario: s.ID, Params: []run.Param{{Name: run.ProgramParam, Value: prelude + tt.source}}}}
 			got := testing.AllocsPerRun(2, func() {

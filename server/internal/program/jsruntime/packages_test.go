@@ -12,9 +12,7 @@ import (
 
 func TestEmbeddedFiles(t *testing.T) {
 	e := New()
-	if !e.isFile(redlockFile) {
-		testenv.Missing(t, "the embedded npm packages")
-	}
+	testenv.NeedGenerated(t)
 	for _, modules := range []map[string]string{builtins, libraries} {
 		for name, file := range modules {
 			if !e.isFile(file) {
