@@ -54,7 +54,7 @@ func TestLessonTranscripts(t *testing.T) {
 		}
 		want, _ := os.ReadFile(file) // a missing file differs in every line
 		if difference := diff.Diff(file, want, "got", got); difference != nil {
-			t.Errorf("run with -update, and read the difference:\n%s", difference)
+			t.Errorf("if the change is intended, run make update and read the diff:\n%s", difference)
 		}
 	}
 	if len(stale) > 0 {

@@ -40,6 +40,11 @@ func testScripts(t *testing.T, part testenv.Part) {
 	files, err := filepath.Glob("testdata/script/*.txtar")
 	mustSucceed(t, err)
 	files = slices.DeleteFunc(files, func(file string) bool { return !table.Has(filepath.Base(file)) })
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Log("If an output was meant to change, run make update and read the diff.")
+		}
+	})
 	testscript.Run(t, testscript.Params{
 		Files:               files,
 		UpdateScripts:       *update,
@@ -70,7 +75,7 @@ func TestEveryScenarioHasItsTranscript(t *testing.T) {
 	for _, name := range library.Names() {
 		b, err := os.ReadFile("testdata/script/" + name + ".txtar")
 		if err != nil || !strings.Contains(string(b), "\nexec lockstep run "+name+"\ncmp stdout want\n") {
-			t.Errorf("testdata/script/%s.txtar should hold the transcript: write one like redlock.txtar, and run go test -tags long -run Scripts -update (%v)", name, err)
+			t.Errorf("testdata/script/%s.txtar should hold the transcript: write one like redlock.txtar, and run make update (%v)", name, err)
 		}
 	}
 }

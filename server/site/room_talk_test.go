@@ -94,7 +94,7 @@ func TestBuiltInTalks(t *testing.T) {
 			}
 		}
 		if want, err := os.ReadFile(file); err != nil || got != string(want) {
-			t.Errorf("the talk differs from %s (%v). If it was edited, run this test with -update-transcripts.\n%s", file, err, got)
+			t.Errorf("the talk differs from %s (%v). If it was edited, run make update and read the diff.\n%s", file, err, got)
 		}
 		for _, lang := range phrase.Languages[1:] {
 			if talk.Title[lang] == "" || talk.About[lang] == "" {

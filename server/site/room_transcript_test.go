@@ -100,7 +100,7 @@ func TestTranscripts(t *testing.T) {
 			}
 		}
 		if want, err := os.ReadFile(file); err != nil || got != string(want) {
-			t.Errorf("the transcript differs from %s (%v). If the lesson has changed, run this test with -update-transcripts.\n%s", file, err, got)
+			t.Errorf("the transcript differs from %s (%v). If the lesson has changed, run make update and read the diff.\n%s", file, err, got)
 		}
 	}
 }

@@ -64,7 +64,7 @@ func run(r *report, tags string, flags []string) error {
 	}
 	for tag := range strings.SplitSeq(tags, ",") {
 		if !slices.ContainsFunc(files, func(f testFile) bool { return f.tag == tag }) {
-			return fmt.Errorf("no test file has the build tag %q: see SUITES in the Makefile", tag)
+			return fmt.Errorf("no test file has the build tag %q: see SUITES in .ci/suites.mk", tag)
 		}
 	}
 	if words := strings.Fields(*except); len(words) > 0 {

@@ -7,10 +7,10 @@ import (
 	"testing"
 )
 
-// Suites returns the build tags of the slow suites, which the Makefile lists.
+// Suites returns the build tags of the slow suites, which .ci/suites.mk lists.
 func Suites(t testing.TB) []string {
 	t.Helper()
-	makefile, err := os.ReadFile(filepath.Join(ModuleRoot(), "Makefile"))
+	makefile, err := os.ReadFile(filepath.Join(ModuleRoot(), ".ci", "suites.mk"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -19,6 +19,6 @@ func Suites(t testing.TB) []string {
 			return strings.Fields(tags)
 		}
 	}
-	t.Fatal("the Makefile does not set SUITES")
+	t.Fatal(".ci/suites.mk does not set SUITES")
 	return nil
 }

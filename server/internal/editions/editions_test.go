@@ -26,7 +26,7 @@ func TestCurrentEditionsAreArchived(t *testing.T) {
 			t.Fatal(err)
 		}
 	} else if len(ids) > 0 {
-		t.Errorf("New or changed scenarios: %s.\nArchive them so that their links survive the next edit, then commit builtin.tsv:\n\tgo test ./server/internal/editions -update", strings.Join(ids, ", "))
+		t.Errorf("New or changed scenarios: %s.\nArchive them so that their links survive the next edit, and rewrite the transcripts that link to them. Then read the diff, and commit it:\n\tmake update", strings.Join(ids, ", "))
 	}
 }
 

@@ -93,6 +93,9 @@ func TestReleasedNamesMeanTheirSlides(t *testing.T) {
 		}
 	}
 	golden.Compare(t, "testdata/released-slides.txt", openings.String())
+	if t.Failed() {
+		t.Log("If a slide was only reworded, run make update and read the diff.")
+	}
 }
 
 func TestUneditedCopyOfAnEarlierReleaseKeepsItsNames(t *testing.T) {

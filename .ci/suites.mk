@@ -1,0 +1,133 @@
+# The tests and the linters. The Makefile includes this file, and .ci/README.md describes the suites.
+
+# Lists the packages that have quick tests. The others, such as the Go samples, take a minute to compile.
+WITH_QUICK_TESTS = $(GO) list -find -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./...
+
+# The build tags of the slow suites. Each has a target, such as test-redis. See .ci/README.md.
+SUITES = long redis samples languages browser
+
+# The latest release is the one that apidiff compares with.
+BASE ?= $(shell sed -n 's/^release=//p' .ci/apidiff)
+SINCE =
+SUITE = GO='$(GO)' .ci/suite -since '$(SINCE)'
+PLAIN_SUITE = GO='$(GO)' .ci/suite -plain
+COMPILE_TESTS = $(GO) list -test -export
+UPDATE = $(GO) test -vet=off -timeout 30m -tags long
+
+OLDEST_NODE = 20
+NODE_FOUND = $(or $(shell node --version 2>/dev/null),none)
+NODE_MAJOR = $(firstword $(subst ., ,$(NODE_FOUND:v%=%)))
+
+RACE_PACKAGES = $(addprefix ./server/,farewell live real remote rooms runs socket store turns \
+	$(addprefix internal/,checking/exploreapi livepage ratelimit redisconn sandbox tutor/model wsconn))
+# Most tests of these packages are sequential, and ten times slower under the race detector.
+RACE_SITE_TESTS    = PageCache KnobCache QueuedByAddress TestServe TestRoom
+RACE_PROGRAM_TESTS = DuringRunaway IdleWorker InAnyWorker TestProjects TestFailures WorkersDoNotChange Ends?TheSearch Ends?TheCheck TestLimits$$ PlaysARace
+RACE_PROGRAM_PACKAGES = $(addprefix ./server/internal/,program checking/explore checking/lockcheck)
+RACE_TAGS = long,redis
+RACE_FAILOVER_PACKAGE = ./server/internal/classroom/clustertest
+RACE_FLAGS = -vet=off -count=1 -timeout 30m -race -cpu 1 -tags $(RACE_TAGS) $(TESTFLAGS)
+
+# $(call tests-named,WORDS,PACKAGES) gives go test the packages, and selects the tests whose names
+# match one of the words, which are regular expressions. Make stops if a word matches no test,
+# because go test would pass without running it.
+tests-named = $(strip $(foreach word,$1,$(call require-test,$(word),$2)) -run '$(subst $(SPACE),|,$(strip $1))' $2)
+require-test = $(if $(shell sed -n 's/^func \(Test[A-Za-z0-9_]*\).*/\1/p' $(2:%=%/*_test.go) | grep -E '$1'),,\
+	$(error No test in $2 matches $1: correct the name in .ci/suites.mk))
+SPACE := $() $()
+
+# The compiler, the analyzers and the simulator allocate heavily. This trades their memory for time.
+test test-all $(SUITES:%=test-%) test-combined test-race lint lint-go apidiff update: export GOGC ?= 400
+ANALYZE = GOMEMLIMIT=4GiB
+
+.PHONY: node-version test test-short test-all test-changed $(SUITES:%=test-%) test-combined build-tests build-race test-race \
+	lint lint-go lint-js lint-java lint-python apidiff tools bench update earlier-runs
+
+node-version:
+	$(if $(shell test '$(NODE_MAJOR)' -ge $(OLDEST_NODE) 2>/dev/null && echo ok),,$(error The tests need Node.js $(OLDEST_NODE) or later, but PATH has $(NODE_FOUND)))
+
+test: node-version client
+	@.ci/parallel '.ci/tools quick' '$(COMPILE_TESTS) ./server/cli ./web/browsertest >/dev/null'
+	packages=$$($(WITH_QUICK_TESTS)) && $(PLAIN_SUITE) quick -vet=off $(if $(CI),-count=1) $(TESTFLAGS) $$packages
+
+test-short: test
+
+# Downloads and many slow tests wait, which leaves processor time for the compiler and the analyzers.
+test-all: node-version
+	@MAKE='$(MAKE)' .ci/make-each client tools+build-tests lint-js+lint-java lint-python test \
+		background='build-race lint-go apidiff' test-combined test-browser test-race
+
+# The rules are in internal/testing/slowtests/rules.go.
+test-changed:
+	@$(MAKE) --no-print-directory test-all SINCE='$(BASE)'
+
+$(SUITES:%=test-%): test-%: client
+	@.ci/tools $*
+	$(SUITE) $* $(TESTFLAGS)
+
+# The long tests compute while the other three suites wait. The slow tests of RACE_PACKAGES are left to test-race.
+test-combined: client
+	@.ci/tools long samples redis languages
+	$(SUITE) -except '$(RACE_TAGS) $(RACE_PACKAGES)' long,samples,redis,languages $(TESTFLAGS)
+
+build-tests:
+	$(COMPILE_TESTS) -tags '$(SUITES)' ./... >/dev/null
+
+build-race:
+	CGO_ENABLED=1 $(COMPILE_TESTS) -race -tags $(RACE_TAGS) $(RACE_PACKAGES) ./server/site $(RACE_PROGRAM_PACKAGES) $(RACE_FAILOVER_PACKAGE) >/dev/null
+
+# In Go 1.26, the timers of a synctest bubble share one race detector context, and the process
+# crashes if two threads fire them at once. Races are still detected with -cpu 1.
+test-race: client
+	@.ci/tools race
+	CGO_ENABLED=1 $(PLAIN_SUITE) race $(RACE_FLAGS) $(RACE_PACKAGES) \
+		then $(RACE_FLAGS) $(call tests-named,$(RACE_PROGRAM_TESTS) $(RACE_SITE_TESTS),$(RACE_PROGRAM_PACKAGES) ./server/site) \
+		then $(RACE_FLAGS) $(call tests-named,SmallFailover,$(RACE_FAILOVER_PACKAGE)) # alone, because its servers start slowly
+
+lint: lint-js lint-java lint-python lint-go
+
+lint-go:
+	@unformatted=$$("$$($(GO) env GOROOT)/bin/gofmt" -l docs internal lessons server sim wasm web | grep -v /node_modules/); \
+	if [ -n "$$unformatted" ]; then echo "Run gofmt -w on:" $$unformatted >&2; exit 1; fi
+	$(ANALYZE) $(GO) vet -tags '$(SUITES)' ./...
+	$(ANALYZE) $(GO) tool staticcheck -tags '$(SUITES)' ./...
+	$(ANALYZE) GOOS=js GOARCH=wasm $(GO) vet ./wasm ./wasm/dom ./sim/run # the packages with browser-only files
+	$(ANALYZE) GO='$(GO)' .ci/vet-platforms windows/amd64 darwin/arm64
+
+lint-js: embedded-npm
+	@.ci/tools $@
+	node .ci/js/check.js
+
+lint-java:
+	@.ci/tools $@
+	.ci/lint-java
+
+lint-python:
+	@.ci/tools $@
+	.cache/libraries/ruff/bin/ruff check --no-cache --config .ci/python/ruff.toml
+
+apidiff:
+	.ci/apidiff
+
+# The Go linters run at the lowest priority, where their own downloads would time out.
+tools:
+	@.ci/tools $(SUITES) race lint-js lint-java lint-python
+	@$(GO) mod download && $(GO) -C .ci/go mod download
+
+bench: embedded-npm
+	$(GO) run ./web/build -best
+	$(GO) test -tags '$(SUITES)' -p 1 -run '^$$' -bench . ./...
+	$(GO) -C server/rooms/benchrooms test -bench . # a module of its own, because of its dependencies
+
+# Rewrites what is derived from the lessons, scenarios, samples and phrases. It also records a
+# regression, so read the diff. The transcripts hold links to editions, so those are archived first.
+# Each step names its packages, because the others reject its flag.
+update: embedded-npm
+	$(GO) generate ./...
+	$(UPDATE) $(call tests-named,CurrentEditionsAreArchived ReleasedNamesMeanTheirSlides,./server/internal/editions ./server/internal/course/talks) -update
+	$(UPDATE) $(call tests-named,LessonTranscripts TestScripts,./server/attempt ./server/cli) -update
+	$(UPDATE) $(call tests-named,TestTranscripts TestBuiltInTalks,./server/site) -update-transcripts
+
+# Remakes the stored runs that stand in for the live demos, on the redis-server in PATH.
+earlier-runs:
+	$(GO) test -count=1 -tags redis $(call tests-named,TestEarlierRuns,./server/demo) -update

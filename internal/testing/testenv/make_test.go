@@ -1,0 +1,54 @@
+//go:build unix
+
+package testenv
+
+import (
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+// dryRun returns the commands that make would run.
+func dryRun(t *testing.T, args ...string) (string, error) {
+	t.Helper()
+	_, err := exec.LookPath("make")
+	Require(t, err)
+	cmd := exec.Command("make", append([]string{"-n", "GO=true"}, args...)...)
+	cmd.Dir, cmd.Env = ModuleRoot(), []string{"PATH=" + os.Getenv("PATH")}
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+// A renamed test fails here, and not only in the target that selects it.
+func TestMakeSelectsTestsThatExist(t *testing.T) {
+	if out, err := dryRun(t, "test-race", "update", "earlier-runs"); err != nil {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
+func TestMakeStopsIfAWordSelectsNoTest(t *testing.T) {
+	if out, err := dryRun(t, "test-race", "RACE_SITE_TESTS=TestServe TestRoom"); err != nil || !strings.Contains(out, "|TestServe|TestRoom' ./server/") {
+		t.Errorf("with two words that match: %v\n%s", err, out)
+	}
+	for _, word := range []string{"TestRenamed", "TestRoo$$", "newSiteWith"} { // the last one is a helper
+		out, err := dryRun(t, "test-race", "RACE_SITE_TESTS=TestServe "+word)
+		if err == nil || !strings.Contains(out, "matches "+strings.TrimSuffix(word, "$")) {
+			t.Errorf("with %s: %v\n%s", word, err, out)
+		}
+	}
+}
+
+// Otherwise, make test would skip the tests that call NeedGenerated.
+func TestMakeTestGeneratesFirst(t *testing.T) {
+	out, err := dryRun(t, "test", "NODE_FOUND=v100.0.0")
+	before, _, found := strings.Cut(out, ".ci/suite -plain quick")
+	if err != nil || !found || !strings.Contains(before, "run ./web/build") {
+		t.Fatalf("the client is not built before the tests: %v\n%s", err, out)
+	}
+	for _, file := range generatedFiles(t) {
+		if folder, _, ok := strings.Cut(file, "/node_modules/"); ok && !strings.Contains(before, " "+folder) {
+			t.Errorf("%s is not installed before the tests:\n%s", folder, out)
+		}
+	}
+}
