@@ -19,9 +19,20 @@ import (
 	"lockstep/internal/testing/testenv"
 )
 
-// waitTimeout limits every wait. It is generous enough for a slow machine under load, and
+// waitTimeout limits every wait. The default is generous enough for a slow machine under load, and
 // no test asserts on elapsed time.
-const waitTimeout = 2 * time.Minute
+var waitTimeout = 2 * time.Minute
+
+func init() {
+	flag.Func("wait", "fail a test whose wait takes longer than this `duration` (default 2m)", func(text string) error {
+		timeout, err := time.ParseDuration(text)
+		if err != nil || timeout <= 0 {
+			return errors.New("expected a positive duration, such as 30s")
+		}
+		waitTimeout = timeout
+		return nil
+	})
+}
 
 // maxStalls is the number of timeouts, one after another, after which waits become shorter.
 const maxStalls = 3
@@ -97,6 +108,22 @@ func TestTimeoutShrinksAfterSeveralTimeouts(t *testing.T) {
 	}
 }
 
+// It is not parallel, because it changes the timeout of every test.
+func TestWaitFlagLimitsAWait(t *testing.T) {
+	defer func(before time.Duration) { waitTimeout = before }(waitTimeout)
+	if err := flag.Set("wait", "30s"); err != nil {
+		t.Fatal(err)
+	}
+	for _, invalid := range []string{"30", "0s", "-1s"} {
+		if flag.Set("wait", invalid) == nil {
+			t.Errorf("-wait %s was accepted", invalid)
+		}
+	}
+	if got := new(timeoutPolicy).timeout(); got != 30*time.Second {
+		t.Errorf("with -wait 30s, a wait may take %v", got)
+	}
+}
+
 // browser is the browser process shared by all tests.
 var browser struct {
 	start sync.Once
@@ -150,9 +177,10 @@ func findBrowser() (string, bool) {
 	return "", false
 }
 
-// needBrowser starts the browser, or skips the test.
+// needBrowser starts the browser. It skips the test if that or the client is missing.
 func needBrowser(t testing.TB) context.Context {
 	t.Helper()
+	testenv.NeedGenerated(t)
 	path, found := findBrowser()
 	if !found {
 		testenv.Missing(t, "Chromium or Chrome")
