@@ -18,7 +18,7 @@ func (a *rowsAPI) conclude(lang string, setup *lockpanel.Setup, rows []lockpanel
 	if c == nil {
 		return nil
 	}
-	reply := &conclusionReply{Kind: c.Advice, ConclusionText: setup.DescribeConclusion(a.phrases[lang], c, rows), Enter: c.Enter().Encode()}
+	reply := &conclusionReply{Kind: c.Advice, ConclusionText: setup.DescribeConclusion(a.phrases[lang], c, rows), Enter: setup.Follow(c).Encode()}
 	if reply.Link != "" {
 		reply.Lesson = a.lesson(lang, lockpanel.DecisionLesson)
 	}

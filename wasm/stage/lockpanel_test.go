@@ -123,6 +123,16 @@ func TestTheHintAndTheNoteFollowTheLag(t *testing.T) {
 	}
 }
 
+func TestAnotherTTLEndsTheInvitationToCrashThePrimary(t *testing.T) {
+	r := openShop(t, 0)
+	state := r.view.attr[Whole]
+	r.s.Do("lock", r.changedLock(func(lock *run.Run) { lock.Params = []run.Param{{Name: "lock.ttl", Value: "15s"}} }))
+	r.playFor(wall.Second)
+	if _, unslowed := state["data-unslowed"]; unslowed || state["data-shop-hint"] != "shop.hint.holder" {
+		t.Errorf("the state is %v", state)
+	}
+}
+
 func TestFaultsFollowTheNumberOfReplicas(t *testing.T) {
 	r := openShop(t, 3*wall.Second)
 	setReplicas := func(n string) {

@@ -1,9 +1,12 @@
 package stage
 
 import (
+	"slices"
+
 	"lockstep/internal/picture/beats"
 	"lockstep/internal/picture/pacing"
 	"lockstep/internal/playground/shop"
+	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
@@ -48,7 +51,9 @@ func (s *shopPanel) draw() {
 	if l.failsUntouched() && l.verdict.Verdict == trace.VerdictBroken {
 		answered = shop.Hint{Key: "shop.hint.no-fault"}
 	}
-	if hint := shop.HintAt(l.player.State(), answered, len(l.run.Actions) > 0, s.slowed); changed || hint != s.hint {
+	// The shop's own TTL suits its lag. With a longer one, a crash of the primary rarely does damage.
+	ownTTL := !slices.ContainsFunc(l.run.Params, func(p run.Param) bool { return p.Name == "lock.ttl" })
+	if hint := shop.HintAt(l.player.State(), answered, len(l.run.Actions) > 0, s.slowed && ownTTL); changed || hint != s.hint {
 		s.hint = hint
 		s.drawHint()
 	}

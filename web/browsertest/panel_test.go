@@ -149,6 +149,16 @@ func TestPanelConcludesAndUndoTakesItBack(t *testing.T) {
 	g.waitOnScreen(".lock-conclusion[data-kind=watchdog][aria-busy=false]")
 }
 
+func TestPanelsButtonKeepsTheSlowedShop(t *testing.T) {
+	t.Parallel()
+	g := waitStage(open(t, serve(t).address+"en/play?free", laptopScreen))
+	g.waitOnScreen(".lock-conclusion[data-kind=longer][aria-busy=false]")
+	g.enterOn(".lock-conclusion button")
+	g.waitOnScreen(".lock-conclusion[data-kind=keep][aria-busy=false]")
+	g.wait(`location.search.includes("ttl=15s") && location.search.includes("timings=slowed")`)
+	g.waitForText(lockRow("down"), "Breaks")
+}
+
 func TestPanelGivesUpAnOldChart(t *testing.T) {
 	t.Parallel()
 	g := waitStage(open(t, serve(t).address+"en/play?setup=single&ttl=30s&work=2s", laptopScreen))

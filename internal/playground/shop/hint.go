@@ -9,7 +9,8 @@ type Hint struct {
 }
 
 // HintAt returns the hint for a state of a shop. answered is the hint of the answer on display, if
-// any, tapped reports whether the run has a fault, even a later one, and slowed is [IsSlowed].
+// any, tapped reports whether the run has a fault, even a later one, and slowed whether its
+// timings suit a crash of the primary.
 func HintAt(st *trace.State, answered Hint, tapped, slowed bool) Hint {
 	for i := range st.Clients {
 		switch c := &st.Clients[i]; {

@@ -40,11 +40,14 @@ type Conclusion struct {
 	Renewal trace.Duration // the interval to try with it; 0 if the lock's own will do
 }
 
-// Enter returns the fields that follow the advice.
-func (c *Conclusion) Enter() url.Values {
+// Follow returns the fields that follow a conclusion's advice, and change nothing else.
+func (s *Setup) Follow(c *Conclusion) url.Values {
 	fields := url.Values{}
 	if c.TTL > 0 {
 		fields.Set("ttl", c.TTL.String())
+		if slices.ContainsFunc(realTimings, s.inherits) { // a typed TTL would replace these
+			fields.Set(keepField.name, timingsField.name)
+		}
 	}
 	if c.Renewal > 0 {
 		fields.Set("renewal", c.Renewal.String())
@@ -68,7 +71,7 @@ func (s *Setup) Conclude(rows []Row) *Conclusion {
 	short := ttl < max(2*work, work+minMargin)
 	switch {
 	case short && work >= longWork:
-		return &Conclusion{Advice: AddWatchdog, TTL: s.renewedOffer()}
+		return &Conclusion{Advice: AddWatchdog, TTL: roundOffer(s.renewedTTL())}
 	case short:
 		return &Conclusion{Advice: Longer, TTL: roundOffer(worksPerOffer * work)}
 	case ttl > max(longTTL, maxWorksPerTTL*work):
@@ -78,7 +81,7 @@ func (s *Setup) Conclude(rows []Row) *Conclusion {
 }
 
 func (s *Setup) concludeRenewed(rows []Row) *Conclusion {
-	o, c := &s.first().Lock, &Conclusion{TTL: s.renewedOffer()}
+	o, c := &s.first().Lock, &Conclusion{TTL: roundOffer(s.renewedTTL())}
 	switch {
 	case o.TTL < minRenewedTTL || s.expiresInFailover():
 		c.Advice = Longer
@@ -144,17 +147,6 @@ func (s *Setup) renewedTTL() trace.Duration {
 		return usualRenewedTTL
 	}
 	return max(usualRenewedTTL, failoversPerTTL*s.config.Replication.DownAfter)
-}
-
-// renewedOffer is the TTL to offer with a watchdog. Entering it ends the slowed shop, so it must suit
-// the timings that follow.
-func (s *Setup) renewedOffer() trace.Duration {
-	entered := s.withAssumptions()
-	entered.fillTimings(realTimings)
-	if entered.compile() != nil {
-		entered = s
-	}
-	return roundOffer(entered.renewedTTL())
 }
 
 // expiresInFailover reports whether the work depends on renewals that a failover could keep out.

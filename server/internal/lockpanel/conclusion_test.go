@@ -1,6 +1,7 @@
 package lockpanel
 
 import (
+	"net/url"
 	"strings"
 	"testing"
 
@@ -10,7 +11,7 @@ import (
 // press returns the lock after its conclusion's button.
 func (f *fixture) press(s *Setup, c *Conclusion) *Setup {
 	f.Helper()
-	fields := c.Enter()
+	fields := s.Follow(c)
 	fields.Set("run", "link")
 	pressed, err := Configure(f.library, s.Run, fields)
 	if err != nil {
@@ -51,7 +52,7 @@ func TestTheRuleOfTheConclusion(t *testing.T) {
 		"ttl=79 work=5min watchdog=on down_after=20":           "longer ttl=90s",
 		"ttl=8min work=10min watchdog=on down_after=2min":      "keep",
 		"ttl=9min work=10min watchdog=on down_after=2min":      "shorter ttl=480s",
-		"timings=slowed ttl=10 work=1min watchdog=on":          "longer ttl=120s", // the button brings real timings
+		"timings=slowed ttl=10 work=1min watchdog=on":          "longer keep=timings&ttl=30s",
 		"setup=single ttl=25min work=1h renewal=29":            "shorter renewal=10s&ttl=30s",
 		"setup=single ttl=25min work=1h renewal=5min":          "shorter renewal=10s&ttl=30s",
 		"setup=single ttl=25min work=1h renewal=5":             "shorter ttl=30s",
@@ -70,7 +71,7 @@ func TestTheRuleOfTheConclusion(t *testing.T) {
 		s, got := f.setup(typed), ""
 		c := s.Conclude(nil)
 		if c != nil {
-			got = strings.TrimSpace(string(c.Advice) + " " + c.Enter().Encode())
+			got = strings.TrimSpace(string(c.Advice) + " " + s.Follow(c).Encode())
 		}
 		if got != want {
 			t.Errorf("%s: got %q, want %q", typed, got, want)
@@ -79,6 +80,29 @@ func TestTheRuleOfTheConclusion(t *testing.T) {
 				t.Errorf("%s: the button leads to %+v", typed, after)
 			}
 		}
+	}
+}
+
+func TestTheButtonChangesOnlyWhatItNames(t *testing.T) {
+	f, say := newFixture(t), coursetest.Phrases(t, "en")
+	for _, typed := range []string{"", "timings=slowed lag=3s", "timings=slowed ttl=1h fencing=on", "timings=real", "setup=redlock"} {
+		s := f.setup(typed)
+		c := s.Conclude(nil)
+		pressed := f.press(s, c)
+		for i, before := range s.Fields(say) {
+			after := pressed.Fields(say)[i]
+			if named := s.Follow(c).Has(before.Name); named == (after == before) {
+				t.Errorf("%q: the button names %s: %t, but it was %s and is %s", typed, before.Name, named, before.Value, after.Value)
+			}
+		}
+	}
+
+	typedTTL, err := Configure(f.library, f.setup("").Run, url.Values{"run": {"link"}, "ttl": {"15"}})
+	if err != nil || typedTTL.timings() != timingsReal {
+		t.Errorf("a typed TTL does not bring real timings: %v", err)
+	}
+	if _, err := Configure(f.library, f.setup("").Run, url.Values{"keep": {"lag"}}); err == nil {
+		t.Error("an unknown value of keep is accepted")
 	}
 }
 

@@ -120,8 +120,11 @@ var fields = []field{
 }
 
 func fieldNamed(name string) *field {
-	if name == timingsField.name {
+	switch name {
+	case timingsField.name:
 		return &timingsField
+	case keepField.name:
+		return &keepField
 	}
 	return &fields[slices.IndexFunc(fields, func(f field) bool { return f.name == name })]
 }

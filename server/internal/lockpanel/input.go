@@ -106,13 +106,17 @@ func (s *Setup) enterAll(typed url.Values) error {
 	}
 	timings := typed.Get(timingsField.name)
 	isTyped := func(f field) bool { return typed.Get(f.name) != "" }
-	if timings == "" && !typed.Has("run") && slices.ContainsFunc(fields, isTyped) {
+	keeps := isTyped(keepField)
+	if _, err := keepField.parse(typed.Get(keepField.name)); keeps && err != nil {
+		return &FieldError{keepField.name, err}
+	}
+	if timings == "" && !keeps && !typed.Has("run") && slices.ContainsFunc(fields, isTyped) {
 		timings = timingsReal
 	}
 	for i := range fields {
 		f := &fields[i]
 		if isTyped(*f) && f.applies(s) {
-			if err := s.apply(f, typed.Get(f.name), timings == ""); err != nil {
+			if err := s.apply(f, typed.Get(f.name), timings == "" && !keeps); err != nil {
 				return &FieldError{f.name, err}
 			}
 		}

@@ -38,6 +38,9 @@ var (
 // timingsField chooses all the timings at once. It is entered like a field, but shown as [Timings].
 var timingsField = field{name: "timings", kind: kindChoice, options: []string{timingsSlowed, timingsReal}}
 
+// keepField, with its one value, keeps the timings although the other fields would change them.
+var keepField = field{name: "keep", kind: kindChoice, options: []string{timingsField.name}}
+
 // Timings says which timings the shop has, and offers others.
 type Timings struct {
 	Kind  string `json:"kind"`

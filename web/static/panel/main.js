@@ -157,6 +157,7 @@ async function update() {
 function change(name, value) {
   drawProblem(name, "");
   if (value.trim()) changes[name] = value;
+  delete changes.keep; // of the conclusion's button, if the server has yet to apply it
   update();
 }
 
