@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/diagnosis"
+	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
 
@@ -29,6 +30,7 @@ type baseline struct {
 	resized   bool // see onEvenCluster
 	keys      []string
 	nodes     []string // the nodes that the lock uses; one under Sentinel
+	laterKeys []string // see moveClock
 	asksFewer bool     // the client stops contacting nodes once it has a quorum
 
 	solo    *history // a run of A alone; after alignClients, A arrives at origin
@@ -90,6 +92,7 @@ func (c *checker) runAlone() error {
 		c.keys = c.solo.keys
 		c.asksFewer = c.stopsAtQuorum()
 		c.measure()
+		c.moveClock()
 		c.findTickKey()
 		if c.err == nil && (!c.section.finished() || c.section.cutShort == trace.WhyExited) && !c.failsAlone() {
 			return runError(c.solo)
@@ -115,9 +118,9 @@ func (c *checker) firstOverrun() error {
 	return c.overruns[0]
 }
 
-func (c *checker) playAlone(cl cluster, r role) (h *history) {
+func (c *checker) playAlone(cl cluster, r role, actions ...run.Action) (h *history) {
 	for _, d := range soloTimes {
-		h = c.play(plan{cluster: cl, roles: []role{r}, until: r.arrive.Add(d)})
+		h = c.play(plan{cluster: cl, roles: []role{r}, actions: actions, until: r.arrive.Add(d)})
 		if h.endedBy != trace.EndAsked || h.section(r.id).finished() || len(h.lockCommands(r.id, moment{}, moment{})) > futileCommands {
 			break
 		}

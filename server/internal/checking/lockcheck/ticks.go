@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/sim/resource"
+	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
 )
@@ -34,7 +35,38 @@ func (c *checker) findTickKey() {
 	}
 }
 
+// clockLead is longer than the period of most jobs, and changes the hour, the minute and the second.
+const clockLead = 17*hour + trace.Minute + trace.Second
+
+// moveClock plays A alone with its wall clock ahead. If A then writes a new key, it records all of that
+// run's keys as laterKeys. A later arrival would also change a key made of the process's uptime, which
+// the clients do not share.
+func (c *checker) moveClock() {
+	if c.permits > 0 || c.cluster.sentinel || c.keyNamesTick() {
+		return
+	}
+	h := c.playAlone(c.cluster, role{id: c.subject}, jumpClock(run.OfClient, c.subject, 0, clockLead))
+	before, after := keysBeforeWork(c.solo, c.subject), keysBeforeWork(h, c.subject)
+	if slices.ContainsFunc(after, func(key string) bool { return !slices.Contains(before, key) }) {
+		c.laterKeys = after
+	}
+}
+
+// keysBeforeWork returns the keys that a client writes before it works, or nil if it does not work.
+func keysBeforeWork(h *history, who string) (keys []string) {
+	if s := h.section(who); s != nil {
+		for _, cmd := range h.changes(who, moment{}, s.enter) {
+			keys = append(keys, cmd.changed...)
+		}
+	}
+	return keys
+}
+
+// namesTick reports whether a key changes with the wall clock, or shows the time of a common schedule.
 func (c *checker) namesTick(key string) bool {
+	if c.laterKeys != nil && !slices.Contains(c.laterKeys, key) {
+		return true
+	}
 	return slices.ContainsFunc(commonIntervals, func(minutes trace.Duration) bool {
 		job := resource.Config{Kind: resource.Cron, Period: minutes * trace.Minute}
 		_, ok := job.TimeInKey(key, world.WallAt(c.section.enter.at))
@@ -57,14 +89,9 @@ func (c *checker) probeTickLength() []result {
 }
 
 // tickKeysAfter returns the keys with a time in their name that A writes before its work, if it arrives d later.
-func (c *checker) tickKeysAfter(d trace.Duration) (keys []string) {
+func (c *checker) tickKeysAfter(d trace.Duration) []string {
 	h := c.playAlone(c.cluster, role{id: c.subject, arrive: c.origin.Add(d)})
-	if s := h.section(c.subject); s != nil {
-		for _, cmd := range h.changes(c.subject, moment{}, s.enter) {
-			keys = append(keys, filter(cmd.changed, c.namesTick)...)
-		}
-	}
-	return keys
+	return filter(keysBeforeWork(h, c.subject), c.namesTick)
 }
 
 // probeNextTick lets A work across midnight, when every schedule has a tick, and starts a rival

@@ -23,10 +23,12 @@ async function locked(key) {
 `
 		minute = "'cron:' + Math.floor(Date.now() / 60000)"
 		day    = "'report:' + new Date().toISOString().slice(0, 10)"
+		clock  = "'cron:' + new Date().getHours() + ':' + new Date().getMinutes()"
 	)
 	claim := func(key, ttl string) string {
 		return "if (await r.set(" + key + ", 1, " + ttl + "'NX')) await work();\nawait r.quit();"
 	}
+	every := func(ms string) string { return "'cron:' + Math.floor(Date.now() / " + ms + ")" }
 	for _, tt := range []struct {
 		name, source string
 		finding      ID // one expected finding, or "" if there must be none
@@ -34,6 +36,16 @@ async function locked(key) {
 	}{
 		{"a key per minute", claim(minute, "'EX', 3600, "), "", false},
 		{"a key per day", claim(day, "'EX', 172800, "), "", false},
+		{"a key per 10 s", claim(every("10000"), "'PX', 10000, "), "", false},
+		{"a key per 20 min, which outlasts its tick", claim(every("1200000"), "'PX', 2400000, "), "", false},
+		{"a key per 4 h", claim(every("14400000"), "'PX', 28800000, "), "", false},
+		{"a key of the hour and the minute", claim(clock, "'EX', 3600, "), "", false},
+		{"an id that resembles a count of ticks", claim("'lock:order:10000001'", "'EX', 30, "), ReleaseAfterWork, false},
+		{"a key of the uptime", claim("'cron:' + Math.floor(process.uptime() / 60)", "'EX', 30, "), ReleaseAfterWork, false},
+		{"a fixed key beside a counter per tick", "await r.incr(" + clock + ");\n" + claim("'lock:42'", "'EX', 30, "), ReleaseAfterWork, false},
+		{"a random key", claim("'lock:' + randomUUID()", "'EX', 30, "), MutualExclusion, false},
+		{"a key of the millisecond", claim("'lock:' + Date.now().toString(36)", "'EX', 30, "), MutualExclusion, false},
+		{"a released key per 10 s", "await locked(" + every("10000") + ");\nawait r.quit();", MutualExclusion, true},
 		{"a key per tick without a TTL", claim(minute, ""), ReleaseAfterWork, false},
 		{"a fixed key that stays", claim("'lock:42'", "'EX', 30, "), ReleaseAfterWork, false},
 		{"a released key per tick", "await locked(" + minute + ");\nawait r.quit();", MutualExclusion, true},
@@ -54,4 +66,10 @@ async function locked(key) {
 			}
 		})
 	}
+	t.Run("a key per second", func(t *testing.T) {
+		r := check(t, prologue+claim("'cron:' + new Date().getSeconds()", "'EX', 30, "))
+		if slices.Contains(r.Passed, MutualExclusion) || len(r.Findings) > 0 {
+			t.Errorf("got %v, want %s not checked", summarize(r), MutualExclusion)
+		}
+	})
 }
