@@ -44,12 +44,13 @@ func testSubmissions(t *testing.T, grader *grading.Grader, play grading.Player, 
 			t.Errorf("%s: the replay is about the invoice instead of the report", s.name)
 		}
 		if f := explainCheck(t, phrases, check, result); f != nil {
-			line := strings.TrimSpace(strings.Split("(no line)\n"+source, "\n")[f.Line])
+			line := strings.TrimSpace(strings.Split(noLine+"\n"+source, "\n")[f.Line])
 			text := fmt.Sprintf("%s, check %d, at %s\n\t%d: %s\n\t%s\n\t%s\n\t%s\n", s.name, s.fails, words.Clocked(f.At), f.Line, line, f.Expected, f.Actual, f.Cause)
 			if s.blames != "" || check.Caller != nil { // which limit stops an endless run depends on the machine
 				report.WriteString(text)
 			}
-			if !strings.Contains(line, s.blames) || !strings.Contains(f.Actual+f.Cause, s.says) {
+			unmarked := f.Line == 0 && check.Caller == nil
+			if !strings.Contains(line, s.blames) || unmarked && s.blames != noLine || !strings.Contains(f.Actual+f.Cause, s.says) {
 				t.Errorf("want check %d to blame %q and say %q; got %s", s.fails, s.blames, s.says, text)
 			}
 		}
@@ -116,7 +117,7 @@ func explainCheck(t *testing.T, phrases map[string]phrase.Catalog, check lesson.
 	for lang, c := range phrases {
 		f := feedback.OfCheck(c, check, result)
 		translated := lang == "en" || fromLesson || f.Expected != english.Expected && f.Actual != english.Actual && (f.Cause == "" || f.Cause != english.Cause)
-		if f.Actual == "" || f.Line == 0 && check.Caller == nil || f.Line != english.Line || f.At != english.At || !translated ||
+		if f.Actual == "" || f.Line != english.Line || f.At != english.At || !translated ||
 			unfilled.MatchString(strings.ReplaceAll(f.Expected+f.Actual+f.Cause, "{report}", "")) {
 			t.Errorf("%s, %s: %+v", g, lang, f)
 		}

@@ -50,7 +50,7 @@ var moduleSubmissions = []submission{
 
 	wrong("a plain DEL", 7, "redis.eval", "", "== ARGV[1] then\n  return redis.call(\"del\"", "then\n  return redis.call(\"del\""),
 	wrong("a task that is not awaited", 7, "RELEASE", "before", "await "+moduleTask, moduleTask),
-	wrong("a key that only failure deletes", 7, "redis.eval", "release", "    await "+moduleRelease+";\n", "", moduleTask, moduleTask+".catch(async err => { await "+moduleRelease+"; throw err; })"),
+	wrong("a key that only failure deletes", 7, noLine, "release", "    await "+moduleRelease+";\n", "", moduleTask, moduleTask+".catch(async err => { await "+moduleRelease+"; throw err; })"),
 	wrong("a key that only success deletes", 7, "redis.eval", "exception", "    await "+moduleRelease+";\n", "", moduleTask, moduleTask+".then(async result => (await "+moduleRelease+", result))"),
 
 	wrong("a constant token", 8, "redis.eval", "token", moduleCounter, "return 1"),

@@ -35,12 +35,12 @@ func TestAuthorsChecks(t *testing.T) {
 		name   string
 		check  lesson.Check
 		source string
-		line   int    // that the feedback blames; 0 for no feedback
+		line   int    // that the feedback blames; 0 for none
 		says   string // in the feedback, or in the reason why nothing was checked
 		lint   string // in the error for an author with this solution; "" if it passes
 	}{
 		{"a requirement that is met", requires(lockcheck.HoldUntilDone), authorLock, 0, "", ""},
-		{"a warning", requires(lockcheck.ReleaseAfterWork), authorPrelude + authorAcquire + authorWork + "redis.disconnect();", 2, "not released", "line 2 violates release-after-work"},
+		{"a warning", requires(lockcheck.ReleaseAfterWork), authorPrelude + authorAcquire + authorWork + "redis.disconnect();", 0, "not released", "line 2 violates release-after-work"},
 		{"a feature that is absent", requires(lockcheck.FencingOrder), authorLock, 0, "does not have this feature", "lacks the feature that fencing-order"},
 		{"a probe that cannot be played", requires(lockcheck.TTLBounded), strings.Replace(authorLock, `"PX", 5000, `, "", 1), 0, "no TTL", "ttl-bounded cannot be checked"},
 		{"a finding that the exercise does not name", requires(lockcheck.FailClosed), strings.Replace(authorLock, `, "NX"`, "", 1), 2, "overwrites", "violates mutual-exclusion"},

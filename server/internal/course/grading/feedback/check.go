@@ -66,7 +66,7 @@ func explainCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *
 	if bug == nil { // or else the code that threw may already follow the advice
 		feedback.Cause = verdict.Join(c, feedback.Cause, f.Fix.In(c))
 	}
-	if f.File == trace.ProgramFile {
+	if f.File == trace.ProgramFile && findingHasLine(f) {
 		feedback.Line = f.Line
 	}
 	headline, expected := f.Headline.In(c), c.Say("grading.ttl", "ttl", words.Span(c, check.TTL))

@@ -26,7 +26,7 @@ type Feedback struct {
 	Expected string // empty if only the check's name says it
 	Actual   string
 	Cause    string     // empty if the trace shows none
-	Line     int        // in the program's entry file; 0 if no line of it ran
+	Line     int        // in the program's entry file; 0 if no line of it is the mistake
 	At       trace.Time // the moment that shows the failure
 }
 
@@ -67,14 +67,17 @@ func Explain(c phrase.Catalog, g *goal.Goal, result grading.Result) *Feedback {
 		Expected: c.Say("editor.expected", "goal", f.expected),
 		Actual:   f.actual,
 		Cause:    f.cause,
-		Line:     x.review.Line(cmp.Or(f.blamed, f.event)),
 		At:       f.event.T,
+	}
+	line := x.review.Line(cmp.Or(f.blamed, f.event))
+	if mistakeHasLine(f.mistake) {
+		feedback.Line = line
 	}
 	feedback.addBug(c, result.CaughtBug(), f.event.Kind == trace.Hold) // the client did not use its lock
 	if result.Injected != nil {
 		feedback.Cause = verdict.Join(c, result.Injected.Describe(c), feedback.Cause)
 	}
-	feedback.Cause = verdict.Join(c, feedback.Cause, x.note(feedback.Line))
+	feedback.Cause = verdict.Join(c, feedback.Cause, x.note(cmp.Or(feedback.Line, line)))
 	return feedback
 }
 
@@ -92,6 +95,7 @@ type finding struct {
 	actual   string // a sentence
 	event    *trace.Event
 	cause    string       // empty if the trace shows none
+	mistake  string       // the kind of the [because.Mistake] behind the cause, if any
 	blamed   *trace.Event // the event whose line needs to change; nil means the finding's own event
 }
 
@@ -214,7 +218,7 @@ func (x *explainer) unfinished() finding {
 
 func (x *explainer) describe(s because.Symptom) finding {
 	actual, cause := verdict.ExplainSymptom(x.c, x.review, s)
-	return finding{actual: actual, event: s.Event, cause: cause, blamed: s.Mistake.Blamed}
+	return finding{actual: actual, event: s.Event, cause: cause, mistake: s.Mistake.Kind, blamed: s.Mistake.Blamed}
 }
 
 func (x *explainer) end() *trace.Event { return x.events[len(x.events)-1] }
