@@ -1,6 +1,6 @@
 // The outline of a room's lesson, and the presenter's choice from it. See server/site/room_outline.go.
 import { all, find } from "../../lib/dom.js";
-import { findRow, firstPageOf } from "./row-names.js";
+import { findRow, firstPageOf, ticksOf } from "./row-names.js";
 import { act, changed, state } from "./state.js";
 
 /** @typedef {Record<string, boolean>} Choice */
@@ -62,7 +62,7 @@ export function isChosen(row) {
   const chosen = choice(row.parentElement?.dataset.slug);
   if (chosen && !ticksByChoice.has(chosen)) {
     const among = /** @type {HTMLElement[]} */ ([...row.parentElement?.children ?? []]);
-    ticksByChoice.set(chosen, new Map(Object.entries(chosen).map(([name, ticked]) => [rowNamed(among, name), Boolean(ticked)])));
+    ticksByChoice.set(chosen, ticksOf(among, chosen, (name) => rowNamed(among, name)));
   }
   return (chosen && ticksByChoice.get(chosen)?.get(row)) ?? isDefault(row);
 }

@@ -38,3 +38,23 @@ export function findRow(rows, name, stored) {
  * @param {string} name
  */
 export const firstPageOf = (name) => parse(name).key.replace(/\.\d+$/, "");
+
+/**
+ * Returns the ticks that a stored choice gives to rows. If a page has been edited since, it may have
+ * overflowed, so the slide's following pages without a tick of their own get its tick.
+ * @param {HTMLElement[]} rows
+ * @param {Record<string, boolean>} chosen
+ * @param {(name: string) => HTMLElement | undefined} rowNamed
+ */
+export function ticksOf(rows, chosen, rowNamed) {
+  const stored = Object.entries(chosen).map(([name, ticked]) => ({ row: rowNamed(name), mark: parse(name).mark, ticked: Boolean(ticked) }));
+  const ticks = new Map(stored.map(({ row, ticked }) => [row, ticked]));
+  for (const { row, mark, ticked } of stored) {
+    if (!row || !mark || row.dataset.mark === mark) continue;
+    for (const page of rows.slice(rows.indexOf(row) + 1)) {
+      if (ticks.has(page) || firstPageOf(page.dataset.key ?? "") !== firstPageOf(row.dataset.key ?? "")) break;
+      ticks.set(page, ticked);
+    }
+  }
+  return ticks;
+}
