@@ -25,7 +25,7 @@ import (
 	"lockstep/web/phrase"
 )
 
-// The quick suite tests only the newest release. Move its tests here after the next one.
+// The quick suite tests only the newest release.
 
 func TestReleased27c134dData(t *testing.T) {
 	dir, rooms := Data(t)
