@@ -81,7 +81,7 @@ func (r room6600175) checkStored(t *testing.T, s *testServer) {
 	}
 
 	var steps []struct{ Row, Kind string }
-	attribute := regexp.MustCompile(`data-steps="(\[\{[^"]*)"`).FindStringSubmatch(s.PresenterPage(t, r.Code, r.Cookie))
+	attribute := regexp.MustCompile(`data-steps="(\[\{[^"]*)"`).FindStringSubmatch(s.Expect(t, 200, at+"/drive", r.Cookie, ""))
 	mustSucceed(t, json.Unmarshal([]byte(html.UnescapeString(attribute[1])), &steps))
 	stops := slices.DeleteFunc(steps, func(step struct{ Row, Kind string }) bool { return step.Row != "twice" || step.Kind != "stop" })
 	if len(stops) <= 2 {
