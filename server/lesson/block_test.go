@@ -317,7 +317,7 @@ func TestTranslationWithExtraBlock(t *testing.T) {
 	one := frontMatter + "## H {#h}\n"
 	more := one + "\n" + fence("note", "kind: fact", "text: a")
 	c := load(t, map[string]string{"x.en.md": one, "x.ms.md": more, "x.zh.md": one})
-	want := `x.ms.md:9: "note: fact" has no counterpart in x.en.md`
+	want := `x.ms.md:9: "note" has no counterpart in x.en.md`
 	if got := c.Disagreements(); len(got) != 1 || got[0] != want {
 		t.Errorf("got %q, want %s", got, want)
 	}

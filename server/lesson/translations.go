@@ -47,6 +47,12 @@ type outlineEntry struct {
 	line int
 }
 
+// name returns the entry without a block's settings, which can run to thousands of characters.
+func (e outlineEntry) name() string {
+	name, _, _ := strings.Cut(e.text, ": ")
+	return name
+}
+
 // outline returns the structure that all translations must share, in file order.
 func (l *Lesson) outline() []outlineEntry {
 	list := slices.Clone(l.folds)
@@ -69,15 +75,18 @@ func (l *Lesson) difference(english *Lesson) string {
 	got, want := l.outline(), english.outline()
 	for i, m := range got {
 		if i == len(want) {
-			return fmt.Sprintf("%s:%d: %q has no counterpart in %s", l.File, m.line, m.text, english.File)
+			return fmt.Sprintf("%s:%d: %q has no counterpart in %s", l.File, m.line, m.name(), english.File)
 		}
-		if t := want[i]; m.text != t.text {
-			return fmt.Sprintf("%s:%d: found %q, but %s:%d has %q", l.File, m.line, m.text, english.File, t.line, t.text)
+		switch t := want[i]; {
+		case m.name() != t.name():
+			return fmt.Sprintf("%s:%d: found %q, but %s:%d has %q", l.File, m.line, m.name(), english.File, t.line, t.name())
+		case m.text != t.text:
+			return fmt.Sprintf("%s:%d: found %q, but %s:%d has it with other settings; only the text may differ", l.File, m.line, m.name(), english.File, t.line)
 		}
 	}
 	if len(got) < len(want) {
 		t := want[len(got)]
-		return fmt.Sprintf("%s:1: the translation ends before %q from %s:%d", l.File, t.text, english.File, t.line)
+		return fmt.Sprintf("%s:1: the translation ends before %q from %s:%d", l.File, t.name(), english.File, t.line)
 	}
 	return ""
 }
