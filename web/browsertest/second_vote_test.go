@@ -2,11 +2,7 @@
 
 package browsertest
 
-import (
-	"testing"
-
-	"github.com/chromedp/chromedp/kb"
-)
+import "testing"
 
 // The figure's long notes compete with the poll for the height of the side column.
 func TestSecondVoteDoesNotCoverTheCounts(t *testing.T) {
@@ -15,11 +11,12 @@ func TestSecondVoteDoesNotCoverTheCounts(t *testing.T) {
 	viewer := c.join(t, "en", phone)
 	p := c.presenter
 	p.emulate(laptopScreen)
-	c.goToRow("how-many-invoices")
+	c.goToRow("twice")
+	p.wait(`document.body.dataset.scene !== "0"`)
+	p.clickRoomButton("predict")
 	vote(p.tab, viewer.tab, 0)
 	eval[bool](p.tab, `(document.querySelector("[data-room-do=layout]").click(), true)`)
 	p.wait(`"present" in document.body.dataset`)
-	p.press(kb.PageDown)
 	p.waitOnScreen("[data-room-do=poll-again]")
 	p.wait(`document.querySelector(".poll .bars").getBoundingClientRect().bottom <= document.querySelector("[data-room-do=poll-again]").getBoundingClientRect().top`)
 }
