@@ -17,6 +17,6 @@ func TestSecondVoteDoesNotCoverTheCounts(t *testing.T) {
 	vote(p.tab, viewer.tab, 0)
 	eval[bool](p.tab, `(document.querySelector("[data-room-do=layout]").click(), true)`)
 	p.wait(`"present" in document.body.dataset`)
-	p.waitOnScreen("[data-room-do=poll-again]")
+	p.waitInViewport("[data-room-do=poll-again]", ".poll .bars")
 	p.wait(`document.querySelector(".poll .bars").getBoundingClientRect().bottom <= document.querySelector("[data-room-do=poll-again]").getBoundingClientRect().top`)
 }
