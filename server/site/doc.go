@@ -2,7 +2,7 @@
 //
 //	/                           redirect to the browser's language
 //	/{lang}/                    the home page and course outline
-//	/{lang}/lesson/{slug}       a lesson
+//	[/{lang}]/lesson/{slug}     a lesson
 //	/{lang}/lesson/{slug}/{id}  one of its challenges
 //	/{lang}/stills/{slug}/{id}  still frames of one of its scenes, as JSON
 //	/{lang}/glossary            the glossary

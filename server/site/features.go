@@ -27,7 +27,7 @@ func newFeatures(c *Config, layout *pageLayout, errors *errorPages) []feature {
 	content := &roomContent{course: c.Course, talks: c.Talks, library: c.Library, phrases: c.Phrases, stage: stage, log: c.Log}
 	inRooms, loader := roomFeatures(c, layout, errors, csrf, stage, cache, content)
 	return slices.Concat(
-		[]feature{&staticFiles{assets: c.Assets, errors: errors}, layout.viewers, &healthChecks{ready: c.Ready}},
+		[]feature{&staticFiles{assets: c.Assets, errors: errors}, layout.viewers, &healthChecks{ready: c.Ready}, aliases{}},
 		courseFeatures(c, layout, errors, csrf),
 		referenceFeatures(c, layout, errors),
 		simulationFeatures(c, layout, errors, stage, cache),

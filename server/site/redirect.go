@@ -1,12 +1,16 @@
 package site
 
-import "net/http"
+import (
+	"net/http"
+	"strings"
+)
 
 // redirect redirects to a relative URL and keeps the query. Unlike [http.Redirect], it does
 // not make the URL absolute, since a reverse proxy may have added a path prefix.
 func redirect(w http.ResponseWriter, r *http.Request, to string, status int) {
 	if r.URL.RawQuery != "" {
-		to += "?" + r.URL.RawQuery
+		end := strings.IndexByte(to+"#", '#') // the query precedes a fragment
+		to = to[:end] + "?" + r.URL.RawQuery + to[end:]
 	}
 	w.Header().Set("Location", to)
 	w.WriteHeader(status)
