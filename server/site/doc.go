@@ -19,7 +19,7 @@
 //	[/{lang}]/teach             the ready-made talks
 //	/{lang}/room[/{code}]       rooms, in which a presenter leads an audience
 //	/{lang}/class[/{code}]      classes, which collect learners' results
-//	/docs/                      the manual
+//	/docs/                      the manual; ?q= searches it
 //	/sitemap.xml, /robots.txt   the public pages, for search engines
 //	/static/                    assets, from package web
 //	/ws                         the WebSocket, from package socket

@@ -21,6 +21,15 @@ type manualData struct {
 	Topic  manual.Page
 	Index  manual.Page
 	Titles map[string]string // by slug
+	Search *manualSearch     // if set, it replaces the topic
+}
+
+// loadedManual holds what the first request prepares.
+type loadedManual struct {
+	index    manual.Page
+	titles   map[string]string // by slug
+	pages    map[string]*page  // by slug
+	sections []manual.Section
 }
 
 var manualTemplate = newPageTemplate[*manualData]("manual.html")
@@ -29,12 +38,16 @@ func (m *manualPages) register(mux *http.ServeMux) {
 	load := sync.OnceValues(m.render)
 	mux.Handle("GET /docs", movedTo("docs/"))
 	mux.HandleFunc("GET /docs/{topic...}", func(w http.ResponseWriter, r *http.Request) {
-		pages, err := load()
+		loaded, err := load()
 		if err != nil {
 			m.errors.serveFailure(w, r, "site: cannot render the manual", "err", err)
 			return
 		}
-		p, ok := pages[strings.TrimSuffix(r.PathValue("topic"), ".md")]
+		if query := strings.TrimSpace(r.URL.Query().Get("q")); query != "" && r.PathValue("topic") == "" {
+			m.serveSearch(w, loaded, query)
+			return
+		}
+		p, ok := loaded.pages[strings.TrimSuffix(r.PathValue("topic"), ".md")]
 		if !ok {
 			m.errors.serve(w, r, http.StatusNotFound)
 			return
@@ -43,26 +56,30 @@ func (m *manualPages) register(mux *http.ServeMux) {
 	})
 }
 
-func (m *manualPages) render() (map[string]*page, error) {
+func (m *manualPages) render() (*loadedManual, error) {
 	topics, err := manual.Load(docs.FS)
 	if err != nil {
 		return nil, err
 	}
-	titles := make(map[string]string)
+	loaded := &loadedManual{index: topics[0], titles: make(map[string]string), pages: make(map[string]*page)}
 	for _, topic := range topics {
-		titles[topic.Slug] = topic.Title
+		loaded.titles[topic.Slug] = topic.Title
 	}
-	pages := make(map[string]*page)
 	for _, topic := range topics {
-		// The manual is not translated, so the language links lead to the home page.
-		v := m.layout.view("en", "")
-		v.Title, v.Main, v.Canonical = topic.Title+" · Lockstep", "manual", "docs/"+topic.Slug
-		if pages[topic.Slug], err = manualTemplate.render(&manualData{v, topic, topics[0], titles}); err != nil {
+		if loaded.pages[topic.Slug], err = manualTemplate.render(m.view(loaded, topic)); err != nil {
 			return nil, err
 		}
 	}
 	for old, current := range manual.Merged {
-		pages[old] = pages[current]
+		loaded.pages[old] = loaded.pages[current]
 	}
-	return pages, nil
+	loaded.sections, err = manual.Sections(topics)
+	return loaded, err
+}
+
+func (m *manualPages) view(loaded *loadedManual, topic manual.Page) *manualData {
+	// The manual is not translated, so the language links lead to the home page.
+	v := m.layout.view("en", "")
+	v.Title, v.Main, v.Canonical = topic.Title+" · Lockstep", "manual", "docs/"+topic.Slug
+	return &manualData{view: v, Topic: topic, Index: loaded.index, Titles: loaded.titles}
 }
