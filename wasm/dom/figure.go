@@ -121,6 +121,9 @@ func (f *figure) addLiveRegion() {
 		return
 	}
 	now.Call("setAttribute", "aria-live", "off")
+	if !f.root.Call("querySelector", partSelector(selectors[viewer.LiveRegion])).IsNull() {
+		return // a challenge has one, in which its page also announces the verdict
+	}
 	region := f.page.document.Call("createElement", "p")
 	region.Set("className", "hidden")
 	region.Call("setAttribute", "aria-live", "polite")

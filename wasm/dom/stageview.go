@@ -242,5 +242,10 @@ func (b *stageView) OfferTaps(rules *tap.Rules, on bool) {
 // MovedByClass reports whether the stage follows a room's rounds.
 func (b *stageView) MovedByClass() bool { return data(b.figure.root, "mover") == "class" }
 
+// InExercise reports whether the page announces an exercise's result itself.
+func (b *stageView) InExercise() bool {
+	return !b.figure.page.document.Call("getElementById", "exercise-status").IsNull()
+}
+
 // EndTimelineAt shortens the simple picture's scrubber to a position. 0 restores its full length.
 func (b *stageView) EndTimelineAt(position wall.Span) { b.figure.sliderEnd = position.Milliseconds() }

@@ -40,6 +40,7 @@ type challengePanel struct {
 
 	shown    panelState
 	answered *puzzle // the challenge whose answer is on the page; nil while that is the served one
+	told     int     // the number of captions whose result has appeared
 }
 
 type panelState struct {
@@ -105,7 +106,22 @@ func (c *challengePanel) draw() {
 	}
 	c.view.SetAttr(Whole, "data-params", params)
 	c.view.SetAttr(Whole, "data-phase", now.phase)
+	if now.phase != phasePlaying && now.phase != phaseBrowsing {
+		c.figure.Announce("") // the page announces its own words, and no caption may follow them
+	}
 	c.adaptFigure()
+}
+
+// announceCaption announces each caption that an attempt completes on the way to its answer.
+func (c *challengePanel) announceCaption() {
+	l := c.playback.shown
+	told := toldCaptions(l.player.Moment())
+	if playing := c.result.approaching == l || c.playback.rested; playing && len(told) > c.told {
+		if newest := &told[len(told)-1]; isNews(newest) {
+			c.figure.Announce(captionText(c.phrases, newest))
+		}
+	}
+	c.told = len(told)
 }
 
 // headline returns that of a run's answer. The server addresses one learner, so the first sentence

@@ -35,6 +35,7 @@ func (s *Stage) Framed() {
 	case s.rules.active():
 		s.result.update()
 		s.panel.draw()
+		s.panel.announceCaption()
 	case showsShop(s.view, &s.playback): // its sum replaces the verdict
 		if !s.reporter.inRoom { // a viewer who restarted it would stop following
 			s.shop.open()

@@ -13,6 +13,7 @@ import (
 // navigation shows the runs that are chosen outside the stage: by the URL, or by a lesson's
 // control.
 type navigation struct {
+	view      View
 	page      Page
 	phrases   phrase.Catalog
 	figure    *viewer.Figure
@@ -98,13 +99,21 @@ func (n *navigation) restore() {
 	n.switcher.forgetEdits()
 	n.switcher.showStatus(parsed.problem)
 	if !n.switcher.upToDate() {
-		n.switcher.show(&transition{at: v.At, happened: v.Happened, problem: parsed.problem, view: v})
+		n.switcher.show(&transition{at: v.At, happened: v.Happened, problem: parsed.problem, view: v, onShown: n.yieldToResult})
 		return
 	}
 	n.history.commit()
 	n.playback.shown.player.SeekTo(v.At, v.Happened)
 	n.diagram.restore(v)
 	n.figure.Refresh("")
+	n.yieldToResult()
+}
+
+// yieldToResult keeps the caption of a check's run from being announced after an exercise's result.
+func (n *navigation) yieldToResult() {
+	if v, ok := n.view.(interface{ InExercise() bool }); ok && v.InExercise() {
+		n.figure.Announce("")
+	}
 }
 
 // leave saves the undo history, and updates the URL without the usual delay.

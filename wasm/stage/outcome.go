@@ -33,7 +33,10 @@ func (o *outcomeChange) request() {
 	o.cancel()
 	o.call = o.link.Compare(wire.Compare{A: before.link, B: now.link, Lang: o.figure.Scene().Lang}, func(c *wire.Comparison) {
 		o.view.SetText(VerdictChange, o.describeBefore(c))
-		o.figure.Refresh(c.Changed)
+		if now.puzzle == nil || !now.attempted() { // an attempt has its own verdict
+			o.figure.Refresh(c.Changed)
+		}
+		o.figure.Update()
 	})
 }
 

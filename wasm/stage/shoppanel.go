@@ -11,7 +11,6 @@ import (
 	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
-	"lockstep/web/wall"
 )
 
 // maxStory is the number of beats that the shop lists.
@@ -34,7 +33,7 @@ type shopPanel struct {
 
 func (s *shopPanel) draw() {
 	l := s.playback.shown
-	changed, m := s.run != l, l.player.Moment()
+	changed := s.run != l
 	if changed {
 		s.run = l
 		s.view.SetAttr(Whole, "data-shop", string(shop.SetupOf(l.events[0])))
@@ -57,15 +56,9 @@ func (s *shopPanel) draw() {
 		s.hint = hint
 		s.drawHint()
 	}
-	told := 0
-	for all := m.Script.Captions; told < len(all) && all[told].Event < m.Happened; told++ {
-		if !m.Still && all[told].At > m.At+wall.Millisecond {
-			break
-		}
-	}
-	if changed || told != s.told {
-		s.told = told
-		s.drawStory(m.Script.Captions[:told])
+	if told := toldCaptions(l.player.Moment()); changed || len(told) != s.told {
+		s.told = len(told)
+		s.drawStory(told)
 	}
 }
 
@@ -96,13 +89,13 @@ func (s *shopPanel) drawStory(told []pacing.Caption) {
 		switch c := &told[i]; {
 		case c.Kind == beats.Fault:
 			story = append(story[:0], c)
-		case len(story) > 0 && !c.Quick && c.Kind != beats.Closed:
+		case len(story) > 0 && isNews(c):
 			story = append(story, c)
 		}
 	}
 	var h html
 	for _, c := range story[max(len(story)-maxStory, 0):] {
-		text := beats.Voice{Words: s.phrases}.Say(c.Lead, c.Result)
+		text := captionText(s.phrases, c)
 		h.write(`<li class="%">%</li>`, toneOf(c.Kind), text)
 		if c == &told[len(told)-1] && s.run.player.Playing() && s.answer.shown == nil {
 			s.figure.Announce(text)

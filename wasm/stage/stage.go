@@ -130,7 +130,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 			redirect: &s.redirect, outcome: &s.outcome, rules: &s.rules, result: &s.result,
 		},
 		navigation: navigation{
-			page: page, phrases: phrases, figure: f,
+			view: view, page: page, phrases: phrases, figure: f,
 			playback: &s.playback, history: &s.history, cache: &s.cache, switcher: &s.switcher,
 			dialogs: &s.dialogs, address: &s.address, fragments: &s.fragments, redirect: &s.redirect,
 			tabs: &s.tabs, diagram: &s.diagram,

@@ -144,8 +144,12 @@ func (f *Figure) Use() {
 	f.Update()
 }
 
-// Announce reads text out to screen readers, without the event narration.
-func (f *Figure) Announce(text string) { f.view.SetText(LiveRegion, text) }
+// Announce reads text out to screen readers. It replaces any narration that is waiting to be
+// announced, even if text is empty.
+func (f *Figure) Announce(text string) {
+	f.announce, f.announcePrefix = false, ""
+	f.view.SetText(LiveRegion, text)
+}
 
 // Do executes a command.
 func (f *Figure) Do(c Command) {

@@ -158,7 +158,7 @@ export function setUpMoves() {
     if (changed) text.classList.remove("asked");
     showTargets();
     requestAnimationFrame(() => {
-      if (changed && stateOf(stage).phase !== "browsing") announce(); // the player tells its own steps
+      if (changed && !["browsing", "playing"].includes(stateOf(stage).phase ?? "")) announce(); // the viewer tells its own captions
       keepFocus();
     });
   });

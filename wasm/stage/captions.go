@@ -1,0 +1,25 @@
+package stage
+
+import (
+	"lockstep/internal/picture/beats"
+	"lockstep/internal/picture/pacing"
+	"lockstep/web/phrase"
+	"lockstep/web/wall"
+)
+
+// toldCaptions returns the captions whose result has appeared.
+func toldCaptions(m pacing.Moment) []pacing.Caption {
+	all, told := m.Script.Captions, 0
+	for told < len(all) && all[told].Event < m.Happened && (m.Still || all[told].At <= m.At+wall.Millisecond) {
+		told++
+	}
+	return all[:told]
+}
+
+// isNews reports whether a caption is worth listing and announcing. A shop's routine orders pass
+// too quickly, and its final sum is not part of a fault's story.
+func isNews(c *pacing.Caption) bool { return !c.Quick && c.Kind != beats.Closed }
+
+func captionText(phrases phrase.Catalog, c *pacing.Caption) string {
+	return beats.Voice{Words: phrases}.Say(c.Lead, c.Result)
+}
