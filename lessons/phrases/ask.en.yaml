@@ -1,5 +1,8 @@
 # The Ask panel.
 ask.open: "Ask"
+ask.search: "Search"
+ask.search.about: "Searches the lessons, the glossary and the library pitfalls."
+ask.search.manual: "For commands and settings, see the manual."
 ask.close: "Close"
 ask.why: "Why did this happen?"
 ask.why.short: "Why?"

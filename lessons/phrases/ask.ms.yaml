@@ -1,5 +1,8 @@
 # The Ask panel.
 ask.open: "Tanya"
+ask.search: "Cari"
+ask.search.about: "Mencari dalam pelajaran, glosari dan perangkap pustaka."
+ask.search.manual: "Untuk perintah dan tetapan, lihat manual (bahasa Inggeris)."
 ask.close: "Tutup"
 ask.why: "Mengapa ini berlaku?"
 ask.why.short: "Kenapa?"

@@ -1,5 +1,8 @@
 # The Ask panel.
 ask.open: "提问"
+ask.search: "搜索"
+ask.search.about: "搜索课程、术语表和锁库的常见陷阱。"
+ask.search.manual: "命令和配置请查阅手册（英文）。"
 ask.close: "关闭"
 ask.why: "为什么会这样？"
 ask.why.short: "为什么？"

@@ -53,7 +53,7 @@ func (g *glossaryPage) register(mux *http.ServeMux) {
 	for _, lang := range phrase.Languages {
 		mux.Handle("GET /"+lang+"/glossary", lazyView(g.errors, glossaryTemplate, "glossary", func() (*glossaryData, error) {
 			v := g.layout.view(lang, "glossary")
-			v.HasAsk = true
+			v.HasAsk, v.Searches = true, true
 			v.Title, v.Description = v.Say("glossary.title")+" · Lockstep", v.Say("glossary.lede")
 			v.Main, v.Canonical, v.Translations = "glossary", lang+"/glossary", v.Languages
 			return &glossaryData{v, g.view(lang)}, nil

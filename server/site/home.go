@@ -57,7 +57,7 @@ func (h *homePage) render(lang string) (translatedPages, error) {
 	v := &homeData{courseData: newCourseData(h.layout.view(lang, ""), ""), Worlds: strconv.Itoa(h.scenarios)}
 	v.Title = "Lockstep · " + v.Say("site.course")
 	v.Description = v.Say("site.course.lede")
-	v.Main, v.HasAsk = "course", true
+	v.Main, v.HasAsk, v.Searches = "course", true, true
 	v.Canonical, v.Translations = lang+"/", v.Languages
 	v.Symptoms = symptomEntries(h.course, lang, v.Course)
 	if runs != nil {

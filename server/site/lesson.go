@@ -77,7 +77,7 @@ func (lp *lessonPages) view(lang string, l *lesson.Lesson) *lessonData {
 	v.Canonical = l.Lang + "/lesson/" + l.Slug
 	v.Translations = v.translationsOf(l)
 	v.Main, v.TextFirst = "lesson", true
-	v.HasAsk, v.AskPlace = true, l.Slug
+	v.HasAsk, v.Searches, v.AskPlace = true, true, l.Slug
 	v.Lesson, v.Untranslated = l, l.TextLang != lang
 	v.Score = lp.scoreAfter(lang, l)
 	if len(l.Blocks) > 0 {

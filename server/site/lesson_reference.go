@@ -42,7 +42,7 @@ func (lp *lessonPages) registerReferences(mux *http.ServeMux) {
 				v := lp.layout.view(lang, page)
 				v.Title, v.Description = l.Title+" · Lockstep", l.Summary
 				v.Main, v.Canonical, v.Translations = page, l.Lang+"/"+page, v.translationsOf(l)
-				v.HasAsk, v.AskPlace = true, l.Slug
+				v.HasAsk, v.Searches, v.AskPlace = true, true, l.Slug
 				shown, err := l.Played()
 				return &referenceData{v, shown}, err
 			}))

@@ -57,7 +57,7 @@ func (p *librariesPage) render() (translatedPages, error) {
 	all, complete := p.playPitfalls(context.Background())
 	pages, err := renderEach(p.layout, librariesTemplate, "libraries", func(base *view) *librariesData {
 		v := &librariesData{view: base}
-		v.HasAsk = true
+		v.HasAsk, v.Searches = true, true
 		b := librariesViewBuilder{v.Lang, v.phrases, p.library}
 		v.Libraries = b.build(tables, all)
 		v.Libraries.Problem = publicError(p.pitfallsErr, habits.Folder)

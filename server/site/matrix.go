@@ -58,7 +58,7 @@ func (m *matrixPage) render() (translatedPages, error) {
 		named[i] = nameCell(m.library, c)
 	}
 	pages, err := renderEach(m.layout, matrixTemplate, "matrix", func(v *view) *matrixData {
-		v.HasAsk = true
+		v.HasAsk, v.Searches = true, true
 		return &matrixData{v, matrixViewBuilder{v.Lang, v.phrases, m.library}.build(named)}
 	})
 	return translatedPages{pages, true}, err

@@ -27,6 +27,7 @@ type view struct {
 	KeepsFragment bool // the language links keep the address's fragment
 	WarnsUnsaved  bool // it creates data that the server cannot save
 	HasAsk        bool
+	Searches      bool   // it is for reading, so the header's button for that panel says Search
 	AskPlace      string // the lesson that it belongs to, as SLUG or SLUG/BLOCK
 	LoadsProgress bool
 	ChecksProxy   bool   // a page with the player always does

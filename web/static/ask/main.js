@@ -1,10 +1,11 @@
 // The Ask panel. It reads and moves a figure's playhead through bridge.js, and announces every
 // question with the event "lockstep:ask".
-import { byId, create, setText, watchAttributes } from "../../lib/dom.js";
+import { byId, create, find, setText, watchAttributes } from "../../lib/dom.js";
 import { emit, onEvent } from "../../lib/events.js";
 import { isLoaded, stateOf, watchState } from "../../lib/figure.js";
 import { localKeys, readLocal } from "../../lib/saved.js";
 import { currentTask, isRepaired, readProse, readTask, sectionOf } from "./screen.js";
+import { bindShortcut } from "./shortcut.js";
 
 /**
  * @typedef {{event: number, time: string, text: string, fault?: boolean, source?: string}} Step
@@ -22,6 +23,8 @@ const part = (name) => /** @type {HTMLElement} */ (panel.querySelector(`#ask-${n
 const toggle = byId("ask-open");
 const floating = byId("ask-float");
 const input = /** @type {HTMLInputElement} */ (part("question"));
+/** What a search covers. Only a page whose header says Search has it. */
+const scope = find(".ask-scope", panel);
 const figures = [...document.querySelectorAll("figure.player[data-run]")];
 
 /** @type {Element | undefined} The figure that the learner used last. */
@@ -278,6 +281,15 @@ function anchorInView() {
   return inView ?? currentFigure();
 }
 
+/** @param {boolean} searching Whether the panel is called Search, if the page's header calls it that. */
+function setTitle(searching) {
+  if (!scope) return;
+  scope.hidden = !searching;
+  find(".ask-about", panel)?.toggleAttribute("hidden", searching);
+  setText(part("title"), searching ? text.search : text.ask);
+  setText(find("[type=submit]", panel), searching ? text.search : text.send);
+}
+
 /**
  * @param {boolean} open
  * @param {HTMLElement} opener It stays in place while the page reflows.
@@ -292,13 +304,19 @@ function setOpen(open, opener = returnFocus) {
   returnFocus = opener;
   offerHelp();
   // Focusing the field would raise a touch keyboard over the picture.
-  const typing = figures.length === 0 || ([toggle, floating].includes(opener) && !matchMedia("(pointer: coarse)").matches);
+  const typing = figures.length === 0 || scope?.hidden === false || ([toggle, floating].includes(opener) && !matchMedia("(pointer: coarse)").matches);
   const first = typing ? input : part("why");
   (open ? first : [opener, toggle, floating, menuButton].find((el) => el?.getClientRects().length))?.focus({ preventScroll: true });
 }
 
-toggle.onclick = () => setOpen(Boolean(panel.hidden), toggle);
-floating.onclick = () => setOpen(true, floating);
+toggle.onclick = () => {
+  setTitle(true);
+  setOpen(Boolean(panel.hidden), toggle);
+};
+floating.onclick = () => {
+  setTitle(false);
+  setOpen(true, floating);
+};
 new IntersectionObserver((entries) => { floating.hidden = entries[entries.length - 1].isIntersecting; }).observe(toggle);
 // On a phone, the header of the rounds has no room for the button until a round is lost.
 const menuButton = /** @type {HTMLElement | null} */ (document.querySelector(".site-menu"));
@@ -310,6 +328,19 @@ if (document.querySelector(".rounds-crumb") && menuButton) {
   };
   document.querySelector("#site-nav > div")?.prepend(entry);
 }
+bindShortcut(toggle, () => {
+  const focused = /** @type {HTMLElement} */ (document.activeElement);
+  if (panel.hidden) {
+    setTitle(true);
+    setOpen(true, focused === document.body ? (floating.hidden ? toggle : floating) : focused);
+  }
+  input.focus({ preventScroll: true });
+  input.select();
+});
+input.addEventListener("input", () => {
+  const manual = scope?.querySelector("a");
+  if (manual) manual.search = input.value.trim() && String(new URLSearchParams({ q: input.value }));
+});
 // A room withdraws the button when its viewer rejoins the class, or a poll opens.
 watchAttributes(document.body, ["data-status", "data-poll"], () => {
   if (!panel.hidden && toggle.getClientRects().length === 0) setOpen(false);
@@ -357,6 +388,7 @@ for (const figure of figures) {
   const button = create("button", { type: "button", className: "btn ask-scene", lang: document.documentElement.lang }, text.why);
   button.setAttribute("aria-describedby", title.id);
   button.onclick = () => {
+    setTitle(false);
     setOpen(true, button);
     ask("", figure);
   };
