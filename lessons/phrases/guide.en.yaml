@@ -1,6 +1,7 @@
 # The lesson page: folds, guided scenes and the Next button.
 guide.deeper: "Going deeper"
 guide.deeper.titled: "Going deeper: {title}"
+guide.contents: "On this page"
 guide.duration: "{n} min to read"
 guide.duration.exercise: "about {n} min for the code exercise"
 guide.continue: "Continue"

@@ -1,6 +1,7 @@
 # The lesson page: folds, guided scenes and the Next button.
 guide.deeper: "Lebih mendalam"
 guide.deeper.titled: "Lebih mendalam: {title}"
+guide.contents: "Di halaman ini"
 guide.duration: "Bacaan {n} minit"
 guide.duration.exercise: "latihan kod kira-kira {n} minit"
 guide.continue: "Teruskan"

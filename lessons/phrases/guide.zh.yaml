@@ -1,6 +1,7 @@
 # The lesson page: folds, guided scenes and the Next button.
 guide.deeper: "深入了解"
 guide.deeper.titled: "深入了解：{title}"
+guide.contents: "本页内容"
 guide.duration: "阅读约 {n} 分钟"
 guide.duration.exercise: "编程练习约 {n} 分钟"
 guide.continue: "继续"

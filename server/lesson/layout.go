@@ -45,6 +45,9 @@ func (c *compiler) layOut(doc *ast.Document) {
 	for _, n := range nodes {
 		if startsSection(n) {
 			startChapter(false)
+			if text := oneLine(c.textOf(n)); text != "" {
+				c.contents = append(c.contents, Heading{ID: idOf(n.(*ast.Heading)), Text: text})
+			}
 		}
 		if f, ok := n.(*figure); ok {
 			f.boxed, text = true, &prose{}
@@ -73,12 +76,18 @@ var leadHTML = template.Must(template.New("lead").Funcs(template.FuncMap{"exerci
 {{- with .Lede}}
 <p class="lede">{{.}}</p>
 {{- end}}
-<p class="duration">{{.Say "guide.duration" "n" (print .Minutes)}}{{with exerciseMinutes .Blocks}} · {{$.Say "guide.duration.exercise" "n" (print .)}}{{end}}
-{{- if not .IsReference}}<input class="present" type="submit" form="room:open" value="{{.Say "room.present"}}" title="{{.Say "room.open.about"}}">{{end}}</p>
+<div class="duration">{{.Say "guide.duration" "n" (print .Minutes)}}{{with exerciseMinutes .Blocks}} · {{$.Say "guide.duration.exercise" "n" (print .)}}{{end}}
+{{- if not .IsReference}}<input class="present" type="submit" form="room:open" value="{{.Say "room.present"}}" title="{{.Say "room.open.about"}}">{{end}}
+{{- if and (gt (len .Contents) 1) (not .IsReference)}}{{/* the stylesheet shows the fold or the margin's list */}}
+<nav class="on-this-page" aria-label="{{.Say "guide.contents"}}">
+<details><summary>{{.Say "guide.contents"}}</summary>{{template "contents" .Contents}}</details>
+<div class="margin-list"><b>{{.Say "guide.contents"}}</b>{{template "contents" .Contents}}</div>
+</nav>
+{{- end}}</div>
 {{- if .Blocks}}{{/* blocks have level 3 headings, and may precede the first section */}}
 <span class="hidden" role="heading" aria-level="2">{{.Say "guide.intro"}}</span>
 {{- end}}
-`))
+{{define "contents"}}<ol>{{range .}}<li><a href="#{{.ID}}">{{.Text}}</a></li>{{end}}</ol>{{end}}`))
 
 func (c *compiler) renderProse(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
 	var err error
@@ -89,8 +98,9 @@ func (c *compiler) renderProse(w util.BufWriter, _ []byte, n ast.Node, entering 
 		err = leadHTML.Execute(w, struct {
 			*Lesson
 			localizer
-			TitleID string
-		}{c.lesson, localizer{c.phrases}, c.titleID})
+			TitleID  string
+			Contents []Heading
+		}{c.lesson, localizer{c.phrases}, c.titleID, c.contents})
 	case n.(*prose).lead:
 		_, err = w.WriteString("<div class=\"prose prose-lead\">\n")
 	default:

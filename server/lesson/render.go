@@ -65,6 +65,7 @@ type compiler struct {
 	problems []error
 
 	figures    []*figure
+	contents   []Heading       // the headings that start a chapter
 	codeBlocks int             // numbers the code blocks
 	ids        map[string]bool // element ids in use on the page
 	renamed    map[string]bool // heading ids that were given renamedSuffix

@@ -74,7 +74,7 @@ export function sectionOf(el) {
 
 /** Returns the prose and the code samples in view. */
 export function readProse() {
-  const parts = all("main.lesson .prose :is(h2, h3, p, li, tr, pre):not(li *, figure *, .duration, .veiled, [data-block]:not([data-block=note], [data-block=code]) *)");
+  const parts = all("main.lesson .prose :is(h2, h3, p, li, tr, pre):not(li *, figure *, .duration *, .veiled, [data-block]:not([data-block=note], [data-block=code]) *)");
   return parts.filter((part) => isRendered(part) && isInView(part) && (isProminent(part) || part.matches("pre")))
     .map((part) => (part.matches("pre") ? part.innerText : lineOf(part))).join("\n").slice(0, 2 * maxText);
 }
