@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"lockstep/internal/testing/testenv"
 )
 
 // TestMain runs main when a test starts this binary as lockstep.
@@ -43,6 +45,7 @@ func waitForExit(t *testing.T, cmd *exec.Cmd) syscall.WaitStatus {
 
 // The server shuts down gracefully on SIGINT.
 func TestInterruptStopsTheServer(t *testing.T) {
+	testenv.NeedGenerated(t)
 	cmd := lockstepCommand(t, "serve", "--addr", "localhost:0")
 	out, err := cmd.StdoutPipe()
 	if err != nil {

@@ -4,10 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/internal/livepage"
 )
 
 func TestRoomOnLoopbackPrintsWarning(t *testing.T) {
+	testenv.NeedGenerated(t)
 	for _, flags := range []pageFlags{{Addr: "localhost:0", Room: true}, {Addr: "127.0.0.1:0"}} {
 		page, err := flags.listen(&environment{ctx: t.Context(), stderr: t.Output()}, "en", dataFlag{})
 		if err != nil {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/internal/program/bundle"
 	"lockstep/sim/trace"
 )
@@ -245,6 +246,7 @@ func TestAsyncLocalStorage(t *testing.T) {
 }
 
 func TestImitatedPackages(t *testing.T) {
+	testenv.NeedGenerated(t)
 	const file = "testdata/standins/imitations"
 	want := strings.ReplaceAll(strings.TrimSpace(string(check(os.ReadFile(file+".txt")))), "\n", "; ")
 	runNeighborCases(t, []neighborCase{

@@ -61,6 +61,7 @@ func testVerdicts(t *testing.T, part testenv.Part) {
 func TestProjects(t *testing.T) { testProjects(t, testenv.Chosen) }
 
 func testProjects(t *testing.T, part testenv.Part) {
+	testenv.NeedGenerated(t)
 	table := testenv.NewTable(t, part, "interface-in-another-folder", "decorator-with-a-redlock")
 	files := must(txtar.ParseFile("testdata/projects.txtar")).Files
 	entries := slices.DeleteFunc(slices.Clone(files), func(f txtar.File) bool { return !strings.HasPrefix(string(f.Data), "// want:") })

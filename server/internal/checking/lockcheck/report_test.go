@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -64,6 +65,7 @@ func TestLimitsPutTwoClientsInTheSection(t *testing.T) {
 }
 
 func TestLockIsDescribed(t *testing.T) {
+	testenv.NeedGenerated(t)
 	for source, want := range map[string]Lock{
 		readCase("c2-watchdog.js"): {Key: "lock:invoice", TTL: 5 * trace.Second, Nodes: 1, Renews: true},
 		readCase("c4-fenced.js"):   {Key: "lock:invoice", TTL: 5 * trace.Second, Nodes: 1, Fenced: true},
@@ -77,6 +79,7 @@ func TestLockIsDescribed(t *testing.T) {
 }
 
 func TestWorkersDoNotChangeTheReport(t *testing.T) {
+	testenv.NeedGenerated(t)
 	source := variants()["simple-redis-mutex.js"]
 	one, many := checkWith(t, source, Options{}), checkWith(t, source, Options{Workers: 8})
 	if !reflect.DeepEqual(one, many) {

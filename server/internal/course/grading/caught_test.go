@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/course/grading/feedback"
 	"lockstep/server/lesson"
@@ -28,6 +29,7 @@ func TestRenewalThatThrowsIsNotCalledMissing(t *testing.T) {
 }
 
 func TestCaughtBugIsNamedHoweverItIsHandled(t *testing.T) {
+	testenv.NeedGenerated(t)
 	const watchdog, acquire = "the-watchdog/write-watchdog", "the-first-lock/write-acquire"
 	c := loadCourse(t)
 	for _, tt := range []struct {

@@ -3,6 +3,7 @@ package grading_test
 import (
 	"testing"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
@@ -11,6 +12,7 @@ import (
 )
 
 func TestEveryStarterOpensOnItsBug(t *testing.T) {
+	testenv.NeedGenerated(t)
 	c := loadCourse(t)
 	for _, l := range c.course.Lessons("en") {
 		for _, b := range l.Blocks {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/course/grading/feedback"
 	"lockstep/server/lesson"
@@ -18,6 +19,7 @@ func exerciseNamed(name string) *lesson.Exercise {
 }
 
 func TestOneExceptionIsOneFailure(t *testing.T) {
+	testenv.NeedGenerated(t)
 	c := loadCourse(t)
 	for _, tt := range []struct {
 		name, exercise string

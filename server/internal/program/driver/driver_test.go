@@ -121,6 +121,7 @@ var layouts = []func(source string) string{
 func TestPlans(t *testing.T) { testPlans(t, testenv.Chosen) }
 
 func testPlans(t *testing.T, part testenv.Part) {
+	testenv.NeedGenerated(t)
 	table := testenv.NewTable(t, part, "manager-handle.ts", "redlock-service.ts", "legacy-callback.js", "two-pairs.js", "three-permits.js")
 	for i, f := range locks() {
 		table.Run(f.Name, func(t *testing.T) {
