@@ -9,6 +9,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
+	"lockstep/internal/testing/testenv"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -216,6 +217,7 @@ var reportedCases = []reportedCase{
 }
 
 func TestReportedVerdicts(t *testing.T) {
+	testenv.NeedGenerated(t)
 	archive, engine := must(txtar.ParseFile("testdata/reported.txtar")), world.NewEngine()
 	defer engine.Close()
 	for _, c := range slices.Concat(reportedCases, incidentCases, blockedCases, watchdogCases) {
