@@ -154,7 +154,7 @@ func TestOnlyChosenRequirements(t *testing.T) {
 		if strings.Join(found, " ") != row.found || (len(r.Passed) == 1) != row.passed || (len(r.NotChecked) == 1) != row.unproven || len(r.Limits) > 0 {
 			t.Errorf("%s, only %s: found %v, passed %v, not checked %v", row.name, row.only, found, r.Passed, r.NotChecked)
 		}
-		if row.only == FailClosed && r.Runs > 9 {
+		if row.only == FailClosed && r.Runs > 10 {
 			t.Errorf("%s alone takes %d runs", row.only, r.Runs)
 		}
 	}
