@@ -6,6 +6,7 @@
 //	/{lang}/lesson/{slug}/{id}  one of its challenges
 //	/{lang}/stills/{slug}/{id}  still frames of one of its scenes, as JSON
 //	/{lang}/glossary            the glossary
+//	/{lang}/cheat-sheet         the cheat sheet, and /{lang}/before-you-ship
 //	/{lang}/matrix              every failure scenario against every kind of lock
 //	/{lang}/libraries           defaults and pitfalls of lock libraries
 //	/{lang}/run/{link}          a run, narrated step by step
