@@ -18,6 +18,7 @@ type source struct {
 	header   string   // the opening comment and the package clause
 	imports  []string // of libraries
 	includes []string // the files of the code folder that it uses
+	packages []string // in Go, the names by which it refers to those files
 	body     string
 }
 
@@ -152,13 +153,21 @@ func splitGo(_, text string) source {
 			dir := match[2]
 			name, file := cmp.Or(match[1], path.Base(dir)), cmp.Or(match[3], path.Base(dir)+".go")
 			s.includes = append(s.includes, path.Join(dir, file))
-			qualifier := regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `\.(\p{Lu})`)
-			s.body = qualifier.ReplaceAllString(s.body, "$1")
+			s.packages = append(s.packages, name)
 		} else if spec != "" {
 			s.imports = append(s.imports, spec)
 		}
 	}
+	s.body = s.unqualify(s.body)
 	return s
+}
+
+// unqualify drops the names of the included Go packages from code.
+func (s source) unqualify(code string) string {
+	for _, name := range s.packages {
+		code = regexp.MustCompile(`\b`+regexp.QuoteMeta(name)+`\.(\p{Lu})`).ReplaceAllString(code, "$1")
+	}
+	return code
 }
 
 func joinGo(s source, included []string) (string, error) {

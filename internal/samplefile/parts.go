@@ -16,9 +16,13 @@ const MaxColumns = 72
 
 var docComment = regexp.MustCompile(`(?m)^[ \t]*/\*\*(?:[^*]|\*+[^*/])*\*+/\n`)
 
-// Excerpt is like [Parts], but leaves out documentation comments and a class's indentation.
+// Excerpt is like [Parts], but leaves out documentation comments and a class's indentation. In Go,
+// it also drops the package names that [Complete] drops.
 func Excerpt(file, text string, names []string) (string, error) {
 	code, err := Parts(file, text, names)
+	if strings.HasSuffix(file, ".go") {
+		code = splitGo(file, text).unqualify(code)
+	}
 	lines := strings.Split(docComment.ReplaceAllString(code, ""), "\n")
 	dedent(lines)
 	return strings.Trim(strings.Join(lines, "\n"), "\n"), err

@@ -53,6 +53,29 @@ func TestExcerptOmitsDocumentationAndIndentation(t *testing.T) {
 	}
 }
 
+func TestGoExcerptDropsOnlyIncludedPackages(t *testing.T) {
+	const text = "package a\n\nimport (\n\t\"os\"\n\n\t\"my/lessons/code/dial\"\n\tlib \"my/lessons/code/a-lib\" // one.go\n)\n\n" +
+		"// part a\nvar A = dial.To(os.Args, lib.One, redial.To)\n// end\n"
+	if got, err := Excerpt("a.go", text, []string{"a"}); err != nil || got != "var A = To(os.Args, One, redial.To)" {
+		t.Errorf("got %q, %v", got, err)
+	}
+}
+
+func TestClients(t *testing.T) {
+	for text, want := range map[string]string{
+		`import { createClient } from "redis";`:                                 "node-redis",
+		"import {\n  Redis,\n} from 'ioredis'\nimport C from 'ioredis'":         "ioredis",
+		`const { createClient } = require("redis");`:                            "node-redis",
+		"import a from \"ioredis\";\nimport b from \"redis\";":                  "ioredis node-redis",
+		`import { Mutex } from "redis-semaphore";`:                              "",
+		"// import a from \"redis\";\n/** @type {import(\"ioredis\").Redis} */": "",
+	} {
+		if got := strings.Join(Clients(text), " "); got != want {
+			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+}
+
 func TestCommentWraps(t *testing.T) {
 	long := strings.Repeat("x", MaxColumns)
 	if got, want := Comment([]string{"a\nb", long + " c"}), "// a b\n// "+long+"\n// c\n\n"; got != want {

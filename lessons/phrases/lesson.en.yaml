@@ -51,6 +51,7 @@ lesson.do.heal: "heal links"
 
 lesson.code: "In your code"
 lesson.code.langs: "Programming language"
+lesson.code.client: "Client library: {name}"
 lesson.copy: "Copy"
 lesson.copy.complete: "Copy complete file"
 lesson.code.complete: "Complete file"

@@ -51,6 +51,7 @@ lesson.do.heal: "memulihkan pautan"
 
 lesson.code: "Dalam kod anda"
 lesson.code.langs: "Bahasa pengaturcaraan"
+lesson.code.client: "Pustaka klien: {name}"
 lesson.copy: "Salin"
 lesson.copy.complete: "Salin fail lengkap"
 lesson.code.complete: "Fail lengkap"

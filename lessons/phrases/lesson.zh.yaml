@@ -51,6 +51,7 @@ lesson.do.heal: "恢复链路"
 
 lesson.code: "代码示例"
 lesson.code.langs: "编程语言"
+lesson.code.client: "客户端库：{name}"
 lesson.copy: "复制"
 lesson.copy.complete: "复制完整文件"
 lesson.code.complete: "完整文件"

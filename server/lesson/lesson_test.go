@@ -22,7 +22,7 @@ var update = flag.Bool("update", false, "rewrite the golden files")
 
 // fakeOptions need no simulator: runs, static pictures and source files are stubs.
 var fakeOptions = lesson.Options{
-	Phrases: map[string]phrase.Catalog{"en": {"figure.play": "Play", "figure.clock": "virtual <time>", "unit.s": "{n} s"}, "ms": {}, "zh": {}},
+	Phrases: map[string]phrase.Catalog{"en": {"figure.play": "Play", "lesson.code.client": "Client library: {name}", "figure.clock": "virtual <time>", "unit.s": "{n} s"}, "ms": {}, "zh": {}},
 	Source: func(name string) (string, bool) {
 		const code = "package lock\n\n// a < b\nfunc f() string {\n\treturn \"//\" + `\"` // why\n}\n"
 		return code, name == "f.go"

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"html/template"
@@ -40,6 +41,8 @@ type Sample struct {
 	Complete []Line // the complete file, if Lines are an excerpt of it
 
 	Install string // the shell command that installs its dependencies; optional
+
+	clients []string // the Redis clients that a JavaScript file imports
 }
 
 // MaxColumns is the maximum width of a sample, chosen so that phones need little wrapping.
@@ -142,13 +145,15 @@ func (c *compiler) readSample(x *Code, s *Sample, parts []string) error {
 		return err
 	}
 	choose := samplefile.Parts
-	if x.isExcerpt {
-		choose = samplefile.Excerpt
-		complete, err := c.completeSample(s.File)
+	complete, err := c.completeSample(s.File)
+	if x.isExcerpt { // only an excerpt needs the shared files to exist
 		if err != nil {
 			return err
 		}
-		s.Complete = c.splitLines(s.Lang, samplefile.WithoutMarkers(complete))
+		choose, s.Complete = samplefile.Excerpt, c.splitLines(s.Lang, samplefile.WithoutMarkers(complete))
+	}
+	if s.Lang == "js" {
+		s.clients = samplefile.Clients(cmp.Or(complete, text))
 	}
 	shown, err := choose("code/"+s.File, text, parts)
 	if err != nil {
@@ -205,6 +210,7 @@ var codeHTML = template.Must(template.New("code").Funcs(template.FuncMap{
 	"root":          func(x *Code) string { return x.lesson.root() },
 	"limitsComment": (*Code).limitsComment,
 	"nameComment":   Sample.nameComment,
+	"clients":       func(s Sample) string { return strings.Join(s.clients, ", ") },
 	"wrappable":     wrappable,
 }).Parse(`<section class="block sample panel" id="{{.ID}}" data-block="code" aria-labelledby="{{.ID}}-title">
 <div class="panel-head">
@@ -220,10 +226,11 @@ var codeHTML = template.Must(template.New("code").Funcs(template.FuncMap{
 </div>
 <p class="status" role="status" data-part="status"></p>
 {{- range .Samples}}
+{{- $client := ""}}{{with clients .}}{{$client = $.Say "lesson.code.client" "name" .}}{{end}}
 {{- if isExcerpt $}}
-<div class="code excerpt" data-lang="{{.Lang}}">{{template "lines" .}}
+<div class="code excerpt" data-lang="{{.Lang}}"><div>{{template "client" $client}}{{template "lines" .}}</div>
 {{- else}}
-<div class="code" data-lang="{{.Lang}}">{{template "file" .}}
+<div class="code" data-lang="{{.Lang}}">{{template "file" .}}{{template "client" $client}}
 {{- end}}
 {{- if and $.Program (eq .Lang "js")}}
 <p class="sample-run"><a class="btn btn-main" href="{{root $}}code?sample={{.File}}#run">{{$.Say "editor.run"}}</a><a class="btn btn-line" href="{{root $}}code?sample={{.File}}#edit">{{$.Say "editor.edit"}}</a></p>
@@ -246,6 +253,8 @@ var codeHTML = template.Must(template.New("code").Funcs(template.FuncMap{
 {{- end}}
 </section>
 {{define "file"}}<p class="file"><span>{{.Name}}</span> <span class="num">{{.File}}</span></p>{{end -}}
+{{define "client"}}{{with .}}<p class="file">{{.}}</p>
+{{end}}{{end -}}
 {{define "install"}}{{with .Install}}
 <p class="install"><code>{{.}}</code></p>{{end}}{{end -}}
 {{define "lines"}}<pre tabindex="0" aria-label="{{.Name}}"><code>{{range .Lines}}{{wrappable .}}

@@ -93,6 +93,28 @@ func TestCompleteFileStatesASharedLimitOnce(t *testing.T) {
 	}
 }
 
+func TestSampleNamesItsClientAboveItsCode(t *testing.T) {
+	const part = "\n// part a\nidea();\n// end\n"
+	for _, c := range []struct{ key, imports, want string }{
+		{"excerpt", `import { createClient } from "redis";`, "node-redis"},
+		{"excerpt", `import { connect } from "./shared.js";`, "ioredis"},
+		{"excerpt", `import pg from "pg";`, ""},
+		{"part", `import { connect } from "./shared.js";`, "ioredis"},
+		{"part", "import { x } from './gone.js';\nimport { createClient } from 'redis';", "node-redis"},
+	} {
+		l, _ := load(t, map[string]string{
+			"x.en.md":        frontMatter + fence("code", "js: s.js", c.key+": a"),
+			"code/s.js":      c.imports + part,
+			"code/shared.js": "import { Redis } from \"ioredis\";\nexport const connect = () => new Redis();\n",
+		}).Lesson("en", "x")
+		above, _, _ := strings.Cut(string(l.Body), "<pre")
+		_, rest, _ := strings.Cut(above, "Client library: ")
+		if got, _, _ := strings.Cut(rest, "<"); got != c.want {
+			t.Errorf("%s of %s: names %q, want %q", c.key, c.imports, got, c.want)
+		}
+	}
+}
+
 func TestExcerptMistakes(t *testing.T) {
 	for _, c := range []struct{ key, imports, want string }{
 		{"part: a", "x", "both part and excerpt"},
