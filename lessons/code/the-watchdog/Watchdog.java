@@ -96,9 +96,9 @@ public record Watchdog(StringRedisTemplate redis) {
 
   // Returns false if the lock is held. The work must call
   // lease.assertHeld() before each side effect.
-  public boolean run(Consumer<Lease> work) {
+  public boolean run(String key, Consumer<Lease> work) {
     var ttl = Duration.ofSeconds(9);
-    var lease = new Lease("lock:job-7", ttl);
+    var lease = new Lease(key, ttl);
     if (!acquire(lease)) {
       return false;
     }
@@ -114,6 +114,11 @@ public record Watchdog(StringRedisTemplate redis) {
   }
 
   // end
+
+  // An example, which locks the lesson's key.
+  public boolean run(Consumer<Lease> work) {
+    return run("lock:job-7", work);
+  }
 
   private boolean acquire(Lease lease) {
     if (lease.ttl.toMillis() < 1) {

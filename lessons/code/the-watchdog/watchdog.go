@@ -111,7 +111,8 @@ func (w Watchdog) Keep(
 
 // end
 
-// Run calls work while holding the lock.
+// Run is an example of WithWatchdog. It opens a client for one call,
+// and returns an error if the lock is busy.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
@@ -120,23 +121,26 @@ func Run(
 		return err
 	}
 	defer rdb.Close()
-	return withWatchdog(ctx, rdb, work)
+	ran, err := WithWatchdog(ctx, rdb, "lock:job-7", work)
+	if !ran && err == nil {
+		return errors.New("lock is busy")
+	}
+	return err
 }
 
 // part usage
 
-func withWatchdog(
-	ctx context.Context, rdb redis.Cmdable,
+// WithWatchdog calls work while holding key, and reports whether it
+// did. If the lock is busy, it returns false and no error.
+func WithWatchdog(
+	ctx context.Context, rdb redis.Cmdable, key string,
 	work func(context.Context) error,
-) error {
-	const key, ttl = "lock:job-7", 9 * time.Second
+) (ran bool, err error) {
+	const ttl = 9 * time.Second
 	start := time.Now()
 	token, ok, err := trylock.TryLock(ctx, rdb, key, ttl)
-	if err != nil {
-		return err
-	}
-	if !ok {
-		return errors.New("lock is busy")
+	if err != nil || !ok {
+		return false, err
 	}
 	defer unlock.Release(ctx, rdb, key, token)
 
@@ -144,7 +148,7 @@ func withWatchdog(
 	w.Renew = func(ctx context.Context) (bool, error) {
 		return Renew(ctx, rdb, key, token, ttl)
 	}
-	return w.Keep(ctx, start.Add(ttl), work)
+	return true, w.Keep(ctx, start.Add(ttl), work)
 }
 
 // end

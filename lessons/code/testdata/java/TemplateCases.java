@@ -65,6 +65,17 @@ class TemplateCases {
     Cases.expect("holder", redis.opsForValue().getAndDelete("lock:stock-7"), "next");
   }
 
+  void testWatchdogLocksItsKey() {
+    var locks = new Watchdog(redis);
+    Cases.expect("ran", locks.run("lock:export:1", lease -> {
+      Cases.expect("held", redis.hasKey("lock:export:1"), true);
+      Cases.expect("rival ran", locks.run("lock:export:1", rival -> Cases.expect("overlap", true, false)), false);
+      Cases.expect("another key ran", locks.run("lock:export:2", other -> {}), true);
+    }), true);
+    Cases.expect("key remains", redis.hasKey("lock:export:1"), false);
+    Cases.expect("ran without a key", locks.run(lease -> Cases.expect("held", redis.hasKey("lock:job-7"), true)), true);
+  }
+
   void testInterruptedWorkStillReleases() {
     try (var connection = redis.getRequiredConnectionFactory().getConnection()) {
       connection.scriptingCommands().scriptFlush(); // the release now takes two commands
