@@ -13,7 +13,7 @@ public class Cases {
   }
 
   public static void main(String[] args) {
-    for (Object cases : new Object[] {new TemplateCases(), new RedissonCases(), new SaleCases()}) {
+    for (Object cases : new Object[] {new TemplateCases(), new RedissonCases(), new SaleCases(), new StampedeCases()}) {
       for (Method method : cases.getClass().getDeclaredMethods()) {
         if (method.getName().startsWith("test")) {
           run(cases, method);
