@@ -46,7 +46,7 @@ export async function handle({ op, key, value }) {
   const row = (await loadProduct(key)) ?? null;
   if (row === null) return null;
   await redis.set(cacheKey, JSON.stringify(row), { EX: TTL_SECONDS });
-  return row;
+  return JSON.parse(JSON.stringify(row)); // the same as on a hit
 }
 
 // end

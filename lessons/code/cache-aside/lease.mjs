@@ -71,7 +71,7 @@ export async function handle({ op, key, value }) {
     keys,
     arguments: [token, JSON.stringify(row)],
   });
-  return row;
+  return JSON.parse(JSON.stringify(row)); // the same as on a hit
 }
 
 // end

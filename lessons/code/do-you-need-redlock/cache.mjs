@@ -18,6 +18,7 @@ export async function refresh(client, name, stale, rebuild) {
   const key = `lock:${name}`;
   const token = randomUUID();
   try {
+    // node-redis would ignore "PX" and "NX", and admit every caller.
     const acquired = await client.set(key, token, "PX", 30_000, "NX");
     // ioredis resends after a lost reply, so the key may be our own.
     if (!acquired && (await client.get(key)) !== token) return stale;

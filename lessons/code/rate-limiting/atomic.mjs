@@ -57,6 +57,7 @@ export async function handle({ key }) {
     .incr(`rate:${key}`)
     .expire(`rate:${key}`, WINDOW_SECONDS, "NX") // NX needs Redis 7
     .exec()
+    // With ioredis, count is [error, n], and every call is refused.
     .then(([count]) => Number(count) <= LIMIT);
   if (!(await failOpen(admitted))) return 429;
   await doWork(key);

@@ -6,6 +6,8 @@ import { createClient } from "redis";
 //   const id = crypto.randomUUID(); // this worker's name in the group
 import { db, id } from "lockstep";
 
+const STREAM = "orders";
+const GROUP = "billing";
 // Keep this well above your slowest job.
 const MIN_IDLE_MS = 500; // in production, use 60_000
 
@@ -23,7 +25,7 @@ export async function handle({ value }) {
   if (typeof value !== "string" && !Number.isFinite(value)) {
     throw new TypeError("value must be an order ID (string or number)");
   }
-  return redis.xAdd("orders", "*", { order: String(value) });
+  return redis.xAdd(STREAM, "*", { order: String(value) });
 }
 // end
 
@@ -43,23 +45,23 @@ export async function consume() {
   const worker = redis.duplicate().on("error", console.error);
   await worker.connect();
   await worker
-    .xGroupCreate("orders", "billing", "0", { MKSTREAM: true })
+    .xGroupCreate(STREAM, GROUP, "0", { MKSTREAM: true })
     .catch((error) => {
       if (!error.message.startsWith("BUSYGROUP")) throw error;
     });
   for (let cursor = "0-0"; ; ) {
     // Take over an abandoned entry, or else wait for a new one.
     const idle = await worker.xAutoClaim(
-      "orders", "billing", id, MIN_IDLE_MS, cursor, { COUNT: 1 });
+      STREAM, GROUP, id, MIN_IDLE_MS, cursor, { COUNT: 1 });
     cursor = idle.nextId;
     /** @type {any} node-redis does not type this reply */
     const fresh = idle.messages[0] ? null : await worker.xReadGroup(
-      "billing", id, { key: "orders", id: ">" },
+      GROUP, id, { key: STREAM, id: ">" },
       { COUNT: 1, BLOCK: BLOCK_MS });
     const entry = idle.messages[0] ?? fresh?.[0].messages[0];
     if (!entry) continue;
     await apply(entry.message.order);
-    await worker.xAck("orders", "billing", entry.id);
+    await worker.xAck(STREAM, GROUP, entry.id);
   }
 }
 // end

@@ -8,6 +8,7 @@ import { createClient } from "redis";
 import { db, id, sleep } from "lockstep";
 
 const STREAM = "orders";
+const GROUP = "billing";
 // Keep this well above your slowest job. It is also the retry delay.
 const MIN_IDLE_MS = 500; // in production, use 60_000
 const MAX_DELIVERIES = 20;
@@ -51,14 +52,14 @@ async function deliver({ id, message }) {
   } catch (error) {
     console.error(`entry ${id} failed:`, error);
     const [pending] = await worker.xPendingRange(
-      STREAM, "billing", id, id, 1);
+      STREAM, GROUP, id, id, 1);
     // Leave the entry pending, so that it is claimed again.
     if (!pending || pending.deliveriesCounter < MAX_DELIVERIES) return;
-    const moved = await worker.xAdd("orders:dead", "*", message)
+    const moved = await worker.xAdd(`${STREAM}:dead`, "*", message)
       .catch(console.error); // a full Redis must not block other orders
     if (!moved) return;
   }
-  await worker.xAck(STREAM, "billing", id);
+  await worker.xAck(STREAM, GROUP, id);
 }
 // end
 
@@ -68,7 +69,7 @@ const RESTART_MS = 1000;
 
 async function poll() {
   await worker
-    .xGroupCreate(STREAM, "billing", "0", { MKSTREAM: true })
+    .xGroupCreate(STREAM, GROUP, "0", { MKSTREAM: true })
     .catch((error) => {
       // A full Redis replies OOM even if the group exists.
       if (!/^(BUSYGROUP|OOM)/.test(error.message)) throw error;
@@ -76,13 +77,13 @@ async function poll() {
   for (let cursor = "0-0"; ; ) {
     // Alternate, so that failing entries cannot starve the new ones.
     const idle = await worker.xAutoClaim(
-      STREAM, "billing", id, MIN_IDLE_MS, cursor, { COUNT: 1 });
+      STREAM, GROUP, id, MIN_IDLE_MS, cursor, { COUNT: 1 });
     cursor = idle.nextId;
     const [abandoned] = idle.messages;
     if (abandoned) await deliver(abandoned);
     /** @type {any} node-redis does not type this reply */
     const fresh = await worker.xReadGroup(
-      "billing", id, { key: STREAM, id: ">" },
+      GROUP, id, { key: STREAM, id: ">" },
       { COUNT: 1, BLOCK: abandoned ? undefined : BLOCK_MS });
     if (fresh) await deliver(fresh[0].messages[0]);
   }

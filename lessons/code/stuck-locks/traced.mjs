@@ -48,6 +48,7 @@ export async function withLock(key, ttl, work) {
  */
 async function setOrGet(key, token, ttl) {
   try {
+    // node-redis would ignore "PX" and "NX", and admit every caller.
     const holder = await redis.set(key, token, "PX", ttl, "NX", "GET");
     return holder ?? token;
   } catch (err) {

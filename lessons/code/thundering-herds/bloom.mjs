@@ -69,5 +69,5 @@ export async function handle({ key }) {
     return null;
   }
   await redis.set(name, JSON.stringify(row), { PX: ttl() });
-  return row;
+  return JSON.parse(JSON.stringify(row)); // the same as on a hit
 }

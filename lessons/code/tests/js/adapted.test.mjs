@@ -19,7 +19,7 @@ after(() => Promise.all([redis.close(), pool.end()]));
 async function reset() {
   await redis.flushAll();
   await pool.query(`DROP TABLE IF EXISTS products, invoices;
-    CREATE TABLE products AS SELECT 4200 AS id, 100 AS price, 0 AS version;
+    CREATE TABLE products AS SELECT 4200 AS id, 100 AS price, 0 AS version, timestamptz '2026-01-01Z' AS added;
     CREATE TABLE invoices (order_id text UNIQUE)`);
 }
 
@@ -63,6 +63,9 @@ const LOAD = define("loadProduct", `async (id) => (await sql("SELECT * FROM prod
 const UPDATE = "UPDATE products SET price = $2, version = version + 1 WHERE id = $1";
 const SAVE = define("saveProduct", `async (id, price) => (await sql("${UPDATE} RETURNING *", id, price))[0]`);
 
+// pg returns `added` as a Date, but a miss must return the string that a hit would.
+const product = { id: 4200, price: 100, version: 0, added: "2026-01-01T00:00:00.000Z" };
+
 for (const [file, ...edits] of [
   ["cache-aside/delete", SAVE],
   ["cache-aside/lease", SAVE],
@@ -80,14 +83,14 @@ for (const [file, ...edits] of [
     const { handle, pool } = await handler(t, file, LOAD, ttl, ...edits);
     const query = t.mock.method(pool, "query");
     const read = (key) => handle({ op: "read", key });
-    for (let i = 0; i < 3; i++) assert.deepEqual(await read("4200"), { id: 4200, price: 100, version: 0 });
+    for (let i = 0; i < 3; i++) assert.deepEqual(await read("4200"), product);
     assert.equal(query.mock.callCount(), 1);
     const [key] = await redis.keys("product:*");
     assert.ok((await redis.ttl(key)) > 3000);
     assert.deepEqual([await read("7"), await read("7")], [null, null]);
     if (!edits.includes(SAVE)) return;
     for (const key of ["4200", "7"]) await handle({ op: "write", key, value: 99 });
-    assert.deepEqual([await read("4200"), await read("7")], [{ id: 4200, price: 99, version: 1 }, null]);
+    assert.deepEqual([await read("4200"), await read("7")], [{ ...product, price: 99, version: 1 }, null]);
   });
 }
 
@@ -155,6 +158,21 @@ test("one edit moves the idempotent consumer off an old queue's name", async (t)
   await until(async () => (await billed()).length > 0 && (await redis.xPending("new-orders", "billing")).pending === 0);
   assert.deepEqual(await billed(), ["7"]);
   assert.deepEqual(await redis.lRange("orders", 0, -1), ["old"]);
+});
+
+test("the consumer's acknowledgements and dead letters follow its new names", async (t) => {
+  await reset();
+  const edits = [
+    define("STREAM", `"emails"`), define("GROUP", `"mailers"`), define("MAX_DELIVERIES", 2),
+    define("apply", `async (id) => { if (id === "bad") throw "refused"; await sql("INSERT INTO invoices VALUES ($1)", id); }`),
+  ];
+  const worker = spawn(process.execPath, [copy("streams/idempotent", IMPORT, ...edits, [example, "consume();"])], { stdio: "inherit" });
+  t.after(() => worker.kill() && once(worker, "exit"));
+  const { handle } = await handler(t, "streams/idempotent", ...edits, [example, ""]);
+  for (const value of ["bad", 7]) await handle({ value });
+  await until(async () => (await billed()).length > 0 && (await redis.xPending("emails", "mailers")).pending === 0);
+  assert.deepEqual((await redis.keys("*")).sort(), ["emails", "emails:dead"]);
+  assert.deepEqual((await redis.xRange("emails:dead", "-", "+")).map((entry) => entry.message.order), ["bad"]);
 });
 
 const scheduler = (t) => load(t, copy("run-once/once", [/\/\/ An example[^]*/, ""]));
