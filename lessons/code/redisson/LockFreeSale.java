@@ -6,6 +6,8 @@
 //     fence bigint NOT NULL DEFAULT 0);
 //   INSERT INTO stock (id, quantity) VALUES (7, 100);
 //   CREATE TABLE orders (item int, buyer text, UNIQUE (item, buyer));
+//
+// MySQL cannot index text, so declare buyer as varchar(255) there.
 
 import java.util.List;
 import org.springframework.data.redis.core.StringRedisTemplate;
