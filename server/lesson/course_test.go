@@ -132,7 +132,7 @@ var externalDurations = map[string]map[string]string{
 	"one-node-is-not-enough": {"10s": "the default min-replicas-max-lag", "40s": "a third of a 2 min TTL", "30s": "the default down-after-milliseconds"},
 	"using-a-library":        {"200ms": "redlock-py's wait"},
 	"cache-aside":            {"60s": "the samples' TTL", "50ms": "an example commit"},
-	"run-once":               {"200ms": "an example job", "300ms": "an example delay", "70s": "an example hold", "55s": "how late claimTick's default may be", "10s": "an example schedule"},
+	"run-once":               {"200ms": "an example job", "300ms": "an example delay", "70s": "an example hold", "50s": "an example TTL for ShedLock", "55s": "how late claimTick's default may be", "10s": "an example schedule"},
 	"database-locks":         {"15s": "the usual duration of a Kubernetes Lease"},
 	"redisson":               {"2s": "the samples' wait", "100s": "200 sales of 0.5 s"},
 	"stuck-locks":            {"2s": "the job's usual duration", "8s": "the time from GET to DEL", "29s": "the reply to the second PTTL"},
