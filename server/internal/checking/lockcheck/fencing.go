@@ -10,7 +10,7 @@ import (
 const (
 	day = 24 * hour // the most that a clock can jump at once
 
-	// maxIdleJumps keeps the clock jumps that outlast a counter's TTL below [run.MaxActions].
+	// maxIdleJumps keeps the clock jumps that outlast a key's TTL below [run.MaxActions].
 	maxIdleJumps = 400
 )
 

@@ -45,7 +45,11 @@ func (c *checker) moveClock() {
 	if c.permits > 0 || c.cluster.sentinel || c.keyNamesTick() {
 		return
 	}
-	h := c.playAlone(c.cluster, role{id: c.subject}, jumpClock(run.OfClient, c.subject, 0, clockLead))
+	jumps := []run.Action{jumpClock(run.OfClient, c.subject, 0, clockLead)}
+	for range min(c.ttl/day, maxIdleJumps) { // a key per week, month or year shows its period in its TTL
+		jumps = append(jumps, jumpClock(run.OfClient, c.subject, 0, day))
+	}
+	h := c.playAlone(c.cluster, role{id: c.subject}, jumps...)
 	before, after := keysBeforeWork(c.solo, c.subject), keysBeforeWork(h, c.subject)
 	if slices.ContainsFunc(after, func(key string) bool { return !slices.Contains(before, key) }) {
 		c.laterKeys = after
@@ -103,7 +107,6 @@ func (c *checker) probeNextTick() []result {
 	if c.cluster.sentinel { // hours of heartbeats would exceed a run's limits
 		return []result{confirm(MutualExclusion, false, "contention")}
 	}
-	const day = 24 * hour
 	midnight := c.origin.Add(day - trace.Duration(world.WallAt(c.origin))%day)
 	holder := role{id: c.subject, arrive: midnight.Add(-shortWork), takes: 3*shortWork + c.timing[clientB].acquire}
 	h := c.play(plan{roles: []role{holder, {id: clientB, arrive: midnight.Add(shortWork)}}, until: midnight.Add(settle)})

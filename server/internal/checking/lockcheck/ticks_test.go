@@ -23,6 +23,7 @@ async function locked(key) {
 `
 		minute = "'cron:' + Math.floor(Date.now() / 60000)"
 		day    = "'report:' + new Date().toISOString().slice(0, 10)"
+		month  = "'report:' + new Date().toISOString().slice(0, 7)"
 		clock  = "'cron:' + new Date().getHours() + ':' + new Date().getMinutes()"
 	)
 	claim := func(key, ttl string) string {
@@ -39,6 +40,12 @@ async function locked(key) {
 		{"a key per 10 s", claim(every("10000"), "'PX', 10000, "), "", false},
 		{"a key per 20 min, which outlasts its tick", claim(every("1200000"), "'PX', 2400000, "), "", false},
 		{"a key per 4 h", claim(every("14400000"), "'PX', 28800000, "), "", false},
+		{"a key per week", claim(every("604800000"), "'EX', 604800, "), "", false},
+		{"a key per month", claim(month, "'EX', 3000000, "), "", false},
+		{"a key per year", claim("'cron:' + new Date().getFullYear()", "'EX', 366 * 86400, "), "", false},
+		{"a key of the month with a lock's TTL", claim(month, "'EX', 30, "), ReleaseAfterWork, false},
+		{"a fixed key with a month's TTL", claim("'lock:42'", "'EX', 3000000, "), TTLBounded, false},
+		{"a fixed key with a century's TTL", claim("'lock:42'", "'EX', 36500 * 86400, "), TTLBounded, false},
 		{"a key of the hour and the minute", claim(clock, "'EX', 3600, "), "", false},
 		{"an id that resembles a count of ticks", claim("'lock:order:10000001'", "'EX', 30, "), ReleaseAfterWork, false},
 		{"a key of the uptime", claim("'cron:' + Math.floor(process.uptime() / 60)", "'EX', 30, "), ReleaseAfterWork, false},
