@@ -57,7 +57,7 @@ func (c *compiler) renderFigure(w util.BufWriter, _ []byte, n ast.Node, entering
 		return ast.WalkStop, err
 	}
 	return ast.WalkContinue, figureHTML.Execute(w, figureView{
-		Scene: f.scene, Sources: f.sources, Frame: draw(f.scene.asOpened().ComparedWith(f.compared), f.events, c.phrases), phrases: c.phrases,
+		Scene: f.scene, Sources: c.runningSources(f), Frame: draw(f.scene.asOpened().ComparedWith(f.compared), f.events, c.phrases), phrases: c.phrases,
 		Column: f.boxed, Guide: f.scene.Guided(), ControlHTML: control, ChartStill: f.drawChart(c.phrases),
 		Autoplay: f.scene.Guided() && c.lesson.Slug == overview.Slug,
 		OnChart:  f.scene.openOn == openOnChart,

@@ -14,8 +14,8 @@
 //	fencing.go     fencing tokens without a lock
 //
 // single.go and redlock.go are the textbook versions. Other options, such as
-// sentinels, fencing and library quirks, run single_options.go and
-// redlock_options.go instead; textbook.go chooses.
+// sentinels, library quirks and fencing on a single node, run single_options.go
+// and redlock_options.go instead; textbook.go chooses.
 //
 // The algorithms share client.go (retries and the client's lifecycle), deadline.go
 // (the acquisition deadline), work.go (the critical section), extend.go and

@@ -6,7 +6,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// redlock is Redlock with fencing and every library quirk that Options can
+// redlock is Redlock with every library quirk that Options can
 // select. See redlock.go for the textbook version.
 type redlock struct {
 	baseLock

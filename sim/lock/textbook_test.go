@@ -11,6 +11,9 @@ import (
 	"lockstep/sim/trace"
 )
 
+// heldWithToken stands for a fenced acquisition among the reasons of a recordingEnv.
+const heldWithToken = "held with a fencing token"
+
 // recordingEnv logs every call and returns pseudo-random replies and delays.
 type recordingEnv struct {
 	rng     *rand.Rand
@@ -36,6 +39,9 @@ func (e *recordingEnv) Random(_ string, d trace.Duration) trace.Duration { e.log
 func (e *recordingEnv) Report(event trace.Event) {
 	e.log(fmt.Sprintf("%#v", event))
 	e.reasons[event.Why] = true
+	if event.Kind == trace.Hold && event.Fence > 0 {
+		e.reasons[heldWithToken] = true
+	}
 }
 
 func (e *recordingEnv) Ask(q lock.Question) []lock.Reply {
@@ -43,6 +49,9 @@ func (e *recordingEnv) Ask(q lock.Question) []lock.Reply {
 	delays := []trace.Duration{ms, ms, 9898 * ms, 11 * trace.Second} // 9898 ms leaves a validity of exactly 0
 	e.now = e.now.Add(delays[e.rng.IntN(len(delays))])
 	texts := []string{"OK", "OK", "OK", "OK", "OK", "(nil)", "(error) OOM", ""}
+	if q.Purpose == trace.ToNumber {
+		texts = []string{"(integer) 33", "(integer) 34", "(error) OOM", ""}
+	}
 	var replies []lock.Reply
 	for _, node := range q.Nodes {
 		text := texts[e.rng.IntN(len(texts))]
@@ -87,7 +96,14 @@ func TestTextbookMatchesConfigurable(t *testing.T) {
 	for _, kind := range []string{trace.LockRedlock, trace.LockToken, trace.LockSetPX, trace.LockWatchdog, trace.LockSetNXExpire} {
 		base := lock.Defaults(kind)
 		base.Key, base.Nodes = "lock", nodes(4)
-		for _, o := range optionVariants(base) {
+		variants := optionVariants(base)
+		if kind == trace.LockRedlock {
+			base.Members = []trace.NodeID{"c1", "c2"}
+			for _, base.Fence = range []lock.Fence{lock.FromResource, lock.FromRedis, lock.FromConsensus} {
+				variants = append(variants, optionVariants(base)...)
+			}
+		}
+		for _, o := range variants {
 			for seed := range uint64(20) {
 				record := func(do func(lock.Env, lock.Options, lock.Job)) []string {
 					env := &recordingEnv{rng: rand.New(rand.NewPCG(seed, 0)), reasons: reasons}
@@ -100,7 +116,7 @@ func TestTextbookMatchesConfigurable(t *testing.T) {
 			}
 		}
 	}
-	for _, reason := range []string{trace.WhyHeld, trace.WhyNoMajority, trace.WhyTooLate, trace.WhyRefused, trace.WhyNoAnswer} {
+	for _, reason := range []string{trace.WhyHeld, trace.WhyNoMajority, trace.WhyTooLate, trace.WhyRefused, trace.WhyNoAnswer, trace.WhyNoNumber, heldWithToken} {
 		if !reasons[reason] {
 			t.Errorf("no attempt ended with %q", reason)
 		}
