@@ -87,8 +87,6 @@ chart.story.message.replicate: "the copy from {who}"
 scene.sold: "sold: {from} → {to}"
 scene.sold.short: "{from} → {to}"
 scene.two-held: "both held it"
-scene.message.sell.fenced: "sell, token {number}"
-scene.message.read.fenced: "read, token {number}"
 scene.slowed.short: "slow"
 scene.slowed: "slow work"
 

@@ -85,8 +85,6 @@ chart.story.message.replicate: "salinan daripada {who}"
 scene.sold: "dijual: {from} → {to}"
 scene.sold.short: "{from} → {to}"
 scene.two-held: "tadi dua pemegang"
-scene.message.sell.fenced: "jual, token {number}"
-scene.message.read.fenced: "baca, token {number}"
 scene.slowed.short: "perlahan"
 scene.slowed: "kerja perlahan"
 

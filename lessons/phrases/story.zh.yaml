@@ -85,8 +85,6 @@ chart.story.message.replicate: "{who} 的复制消息"
 scene.sold: "卖出：{from} → {to}"
 scene.sold.short: "{from} → {to}"
 scene.two-held: "曾同时持锁"
-scene.message.sell.fenced: "卖出，令牌 {number}"
-scene.message.read.fenced: "读取，令牌 {number}"
 scene.slowed.short: "变慢"
 scene.slowed: "业务变慢"
 

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"lockstep/internal/picture/pacing"
-	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -211,11 +210,8 @@ func (v *Reader) Late(m *trace.Message) bool {
 
 // Access names a request to a resource, with its fencing token if that is not empty.
 func (v *Reader) Access(op, token string) Text {
-	switch {
-	case token == "":
-		return Say("scene.message."+op, "token", "")
-	case shop.In(v.st): // there, "sell #1" would read as the first sale
-		return Say("scene.message."+op+".fenced", "number", token)
+	if token == "" {
+		return Say("scene.message." + op)
 	}
-	return Say("scene.message."+op, "token", "#"+token)
+	return Say("scene.message."+op+".fenced", "number", token) // "charge #2" would read as a second charge
 }

@@ -68,7 +68,7 @@ func TestPictureContents(t *testing.T) {
 		{"forever", "no TTL|deadlock|never released", "holder"},
 		{"reentrant", "a7×2|∞|re-entering", "believer"},
 		{"service", "Consensus lock service|>ACQUIRE<|token 34", "Redis"},
-		{"numbers", "token, no lock|highest|read #33", "broken"},
+		{"numbers", "token, no lock|highest|read, token 33", "broken"},
 		{"rooms", "3 in stock|idempotency key", "broken"},
 	} {
 		c := picturetest.Named(t, tt.name)
