@@ -28,7 +28,7 @@ var layers = []struct {
 	{"programs", inServer("runs", "program packedtrace horizon sizedlru")},
 	{"sandbox", inServer("respio", "sandbox")},
 	{"checking", inServer("", "checking")},
-	{"course", inServer("lesson playground attempt cells glossary habits mistake", "course editions manual frame lockpanel lockterms")},
+	{"course", inServer("lesson playground attempt cells glossary habits mistake", "course editions manual frame lockpanel lockterms listing syntax")},
 	{"classroom", inServer("room rooms", "classroom livepage")},
 	{"real Redis", inServer("live real demo", "scratch")},
 	{"storage", inServer("store", "storage progress")},
