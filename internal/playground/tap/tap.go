@@ -41,6 +41,21 @@ type Tap struct {
 
 // On returns the effect of tapping a target in state st.
 func On(st *trace.State, target thing.Thing) Tap {
+	t := toggle(st, target)
+	if t.Kind != Resume && t.Kind != Hurry {
+		return t
+	}
+	began := st.Latest(func(e *trace.Event) bool {
+		return e.Kind == trace.Fault && e.Who == t.Who && e.What == t.action.Verb.String()
+	})
+	if began != nil && began.By == trace.ByScenario { // only an action can be shortened
+		return Tap{}
+	}
+	return t
+}
+
+// toggle returns the tap that starts or ends the fault that suits a target.
+func toggle(st *trace.State, target thing.Thing) Tap {
 	switch target.Kind {
 	case thing.Node:
 		if n := st.Node(trace.NodeID(target.Name)); n != nil {
