@@ -1,0 +1,193 @@
+package stepper
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/sim/trace"
+	"lockstep/web/words"
+)
+
+// An attempt is one call of acquire.
+type attempt struct {
+	outcome outcome
+	folded  bool // an earlier attempt had the same outcome, so this one takes one press
+	repeats int  // how many of the client's attempts directly before it had that outcome
+
+	start    trace.Local
+	elapsed  trace.Duration // as it is shown
+	awaited  []string       // the requests without a reply
+	parallel bool
+	replies  []string
+	granted  int
+	decided  bool
+	values   []Value
+}
+
+// An outcome says how an attempt ends. It is zero if a fault interrupts the attempt.
+type outcome struct {
+	reason string
+	votes  int
+}
+
+func (a *attempt) await(request string) {
+	a.awaited = append(a.awaited, request)
+	a.parallel = len(a.awaited) > 1
+}
+
+func (a *attempt) set(slot Slot, text string) {
+	a.values = slices.DeleteFunc(a.values, func(v Value) bool { return v.Slot == slot })
+	a.values = append(a.values, Value{slot, text})
+}
+
+// finishPhase adds the waypoint for the phase that e ends. A phase is reported before its lines
+// run, so their values are certain only now.
+func (b *builder) finishPhase(c *client, e *trace.Event) {
+	a := &c.attempt
+	if c.phase == trace.PhaseReadClockAgain {
+		a.elapsed = shownElapsed(c, e.At.Local.Sub(a.start), b.decisionAfter(e))
+		a.set(Now, words.Clocked(trace.Time(a.start.Add(a.elapsed))))
+		a.set(Elapsed, b.span(a.elapsed))
+	}
+	switch {
+	case c.phase == trace.PhaseGiveBack:
+		b.add(c, e, Release, caption{"beat.releases", "step.released"}, "n", strconv.Itoa(c.deleted))
+	case a.folded: // only its decision is shown
+	case c.phase == trace.PhaseAsk && a.parallel:
+		b.add(c, e, AskNodes, caption{"beat.step.ask", "step.replies"}, "n", strconv.Itoa(a.granted))
+	case c.phase == trace.PhaseReadClockAgain:
+		b.add(c, e, ReadClockAgain, caption{result: "beat.step.elapsed"}, "time", b.span(a.elapsed))
+	case c.phase == trace.PhaseLetGo:
+		b.add(c, e, Unlock, caption{"beat.step.let-go", "step.failed"}, "n", strconv.Itoa(c.deleted))
+	}
+}
+
+// startPhase records the phase that e starts, which may begin an attempt.
+func (b *builder) startPhase(c *client, e *trace.Event) {
+	c.phase, c.deleted = e.Phase, 0
+	if e.Phase != trace.PhaseReadClock {
+		return
+	}
+	a := attempt{outcome: b.outcomeAfter(e), start: e.At.Local}
+	a.folded = slices.Contains(b.outcomes, a.outcome)
+	if !a.folded && a.outcome != (outcome{}) {
+		b.outcomes = append(b.outcomes, a.outcome)
+	}
+	if a.outcome == c.attempt.outcome {
+		a.repeats = c.attempt.repeats + 1
+	}
+	a.set(Quorum, strconv.Itoa(len(c.Nodes)/2+1))
+	a.set(Start, words.Clocked(trace.Time(a.start)))
+	c.attempt = a
+	if !a.folded {
+		b.add(c, e, ReadClock, caption{result: "beat.step.clock"})
+	}
+}
+
+// decisionAfter returns the Decide event of e's attempt, or nil if the attempt never gets there.
+func (b *builder) decisionAfter(e *trace.Event) *trace.Event {
+	for _, next := range b.events[e.Seq+1:] {
+		switch {
+		case next.Who != e.Who || next.Activity != "":
+		case next.Kind == trace.Decide:
+			return next
+		case next.Phase == trace.PhaseReadClock:
+			return nil
+		}
+	}
+	return nil
+}
+
+// outcomeAfter returns the outcome of the attempt that starts at e.
+func (b *builder) outcomeAfter(e *trace.Event) outcome {
+	interrupts := func(e *trace.Event) bool { return e.Kind == trace.Fault || e.Kind == trace.Heal }
+	decision := b.decisionAfter(e)
+	if decision == nil || slices.ContainsFunc(b.events[e.Seq:decision.Seq], interrupts) {
+		return outcome{}
+	}
+	return outcome{decision.Why, len(decision.Acks)}
+}
+
+// shownElapsed returns the elapsed time of a decision, or else the measured one. It rounds down to
+// milliseconds, unless that would change the sign of the validity.
+func shownElapsed(c *client, measured trace.Duration, decision *trace.Event) trace.Duration {
+	if decision == nil {
+		return measured - measured%trace.Millisecond
+	}
+	rounded := decision.Elapsed - decision.Elapsed%trace.Millisecond
+	if cmp.Compare(c.TTL-rounded-decision.Drift, 0) != cmp.Compare(decision.Validity, 0) {
+		return decision.Elapsed
+	}
+	return rounded
+}
+
+// addVote adds a waypoint if e is a node's reply to SET, or the timeout of that request.
+func (b *builder) addVote(c *client, e *trace.Event) {
+	a, request := &c.attempt, strings.Replace(e.Msg, "<", ">", 1)
+	i := slices.Index(a.awaited, request)
+	if i < 0 || c.phase != trace.PhaseAsk {
+		return
+	}
+	a.awaited = slices.Delete(a.awaited, i, i+1)
+	result, vote, node := "beat.error", "error", b.sent[request].To
+	switch reply := b.sent[e.Msg]; {
+	case e.Kind == trace.Timeout:
+		result, vote = "step.timeout", "timeout"
+	case reply.OK:
+		result, vote = "step.granted", "OK"
+		a.granted++
+	case reply.Reply == "(nil)":
+		result, vote = "step.refused", "nil"
+	}
+	a.replies = append(a.replies, node+" "+vote)
+	a.set(Replies, strings.Join(a.replies, ", "))
+	if !a.folded && !a.parallel {
+		b.add(c, e, AskNodes, caption{"step.ask", result}, "node", node, "time", b.span(c.NodeTimeout))
+	}
+}
+
+func (b *builder) addDecision(c *client, e *trace.Event) {
+	a := &c.attempt
+	if a.decided { // obtainFence overrules the decision, with an event that repeats the old validity
+		a.values, a.folded = []Value{{Fence, "false"}}, false
+		b.add(c, e, ObtainFence, caption{result: "step.token.late"})
+		return
+	}
+	a.decided = true
+	votes, validity := strconv.Itoa(len(e.Acks)), b.span(c.TTL-a.elapsed-e.Drift)
+	a.set(Votes, b.phrases.Say("step.votes", "n", votes, "of", strconv.Itoa(len(c.Nodes))))
+	a.set(Validity, b.phrases.Say("step.sum", "ttl", b.span(c.TTL), "elapsed", b.span(a.elapsed), "drift", b.span(e.Drift), "time", validity))
+	a.set(OK, strconv.FormatBool(e.OK))
+
+	keys := caption{"step.drift", "beat.step.valid"}
+	if e.Why == trace.WhyTooLate {
+		keys.result = "beat.step.too-late"
+	} else if !e.OK {
+		keys = caption{result: "beat.step.few-votes"}
+	}
+	if a.folded {
+		keys.lead = "step.folded"
+	}
+	if keepsFailing := !e.OK && a.folded && a.repeats > 1; !keepsFailing {
+		b.add(c, e, Decide, keys, "n", votes, "time", validity)
+	}
+}
+
+func (b *builder) addHold(c *client, e *trace.Event) {
+	if e.At.Local >= e.Until { // a pause since the second reading of the clock has used up the validity
+		c.attempt.values = nil
+		b.add(c, e, Hold, caption{result: "step.believes"})
+		return
+	}
+	if e.Fence == 0 {
+		b.add(c, e, Hold, caption{result: "beat.step.work"})
+		return
+	}
+	token := strconv.FormatInt(e.Fence, 10)
+	c.attempt.set(Fence, b.phrases.Say("step.token.value", "n", token))
+	b.add(c, e, ObtainFence, caption{"beat.step.work", "step.token"}, "n", token)
+}
+
+func (b *builder) span(d trace.Duration) string { return words.Span(b.phrases, d) }

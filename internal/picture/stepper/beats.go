@@ -1,0 +1,81 @@
+package stepper
+
+import (
+	"slices"
+
+	"lockstep/internal/picture/beats"
+	"lockstep/internal/picture/pacing"
+	"lockstep/sim/trace"
+	"lockstep/web/words"
+)
+
+// toldByAttempts lists the beats that the waypoints in the lock's code replace.
+var toldByAttempts = []beats.Kind{beats.Step, beats.Acquired, beats.Refused, beats.Released}
+
+// addBeat adds a waypoint for one of the run's ordinary captions, whose event is e.
+func (b *builder) addBeat(beat *pacing.Caption, e *trace.Event) {
+	announcesToken := e.Kind == trace.Hold && e.Fence > 0
+	if announcesToken || slices.Contains(toldByAttempts, beat.Kind) {
+		return
+	}
+	c, voice := b.clients[beat.Who], beats.Voice{Words: b.phrases}
+	w := Waypoint{Seq: e.Seq, Lead: voice.Say(beat.Lead), Result: voice.Say(beat.Result)}
+	if last := b.last(); last.Seq >= e.Seq { // one event cannot take two presses
+		last.Lead, last.Result = last.Result, w.Result
+		return
+	}
+	if beat.Kind == beats.Fault || beat.Kind == beats.Healed || beat.Kind == beats.Expired {
+		w.Lead = ""
+	}
+	if beat.Kind == beats.Expired {
+		w.Seq = b.lastExpiry(e)
+	}
+	if pauses := e.Kind == trace.Fault && e.What == trace.WhatPause; pauses && c != nil && e.Lasts > 0 {
+		w.Result = b.phrases.Say("step.pause", "who", beat.Who, "time", words.Rounded(b.phrases, e.Lasts))
+		b.introducePause(c, e)
+	}
+	if c != nil && e.Kind == trace.Read {
+		c.block = Outside
+	}
+	b.locate(&w, c)
+	b.points = append(b.points, w)
+}
+
+// locate gives a beat's waypoint the lines of client c, or for nil of the one that has moved last.
+// It omits the values of a decided attempt, whose validity the beat could contradict.
+func (b *builder) locate(w *Waypoint, c *client) {
+	if c == nil || c.phase == "" {
+		if len(b.last().Positions) == 0 {
+			return
+		}
+		c = b.clientAt(b.last().Positions[0])
+	}
+	w.Positions = b.positions(c)
+	if !c.attempt.decided && !c.attempt.folded {
+		w.Values = slices.Clone(c.attempt.values)
+	}
+}
+
+// lastExpiry returns the last of the expiries that directly follow e. One caption tells of them all.
+func (b *builder) lastExpiry(e *trace.Event) (seq int) {
+	seq = e.Seq
+	for _, next := range b.events[e.Seq+1:] {
+		if next.Kind != trace.Expire || next.T.Sub(e.T) >= trace.Second {
+			break
+		}
+		seq++
+	}
+	return seq
+}
+
+// introducePause rewords the last waypoint if it is the [Opening] of a run in which the scenario
+// pauses c just before its charge. The visitor has seen none of the earlier captions.
+func (b *builder) introducePause(c *client, pause *trace.Event) {
+	resource, last := b.state.Resource(c.Resource), b.last()
+	beforeCharge := c.phase == trace.PhaseWrite && resource != nil && resource.Kind == "ledger"
+	firstFault := b.state.Latest(func(e *trace.Event) bool { return e.Kind == trace.Fault }) == nil
+	afterOwnRead := b.events[last.Seq].Kind == trace.Deliver && b.events[last.Seq].Who == pause.Who
+	if pause.By == trace.ByScenario && firstFault && beforeCharge && afterOwnRead {
+		last.Lead, last.Result = b.phrases.Say("step.opening", "who", pause.Who), b.phrases.Say("step.press")
+	}
+}
