@@ -84,6 +84,12 @@ func (a *answerPanel) draw() {
 	}
 }
 
+// hide takes the place of draw while another feature has the caption.
+func (a *answerPanel) hide() {
+	a.approaching, a.reached = nil, nil
+	a.show(nil, false)
+}
+
 // show puts a run's answer on the page, or removes the answer if l is nil.
 func (a *answerPanel) show(l *loadedRun, goesOn bool) {
 	if goesOn != a.goesOn {

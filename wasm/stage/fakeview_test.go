@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/sim/trace"
+	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
 	"lockstep/web/running"
 	"lockstep/web/spacetime"
@@ -17,9 +18,17 @@ type fakeFigure struct {
 	mode  string
 	state *trace.State
 	time  trace.Time
+
+	announced []string
 }
 
-func (f *fakeFigure) SetText(p viewer.Part, text string) { f.text[p] = text }
+func (f *fakeFigure) SetText(p viewer.Part, text string) {
+	f.text[p] = text
+	if p == viewer.LiveRegion {
+		f.announced = append(f.announced, text)
+	}
+}
+
 func (f *fakeFigure) SetAttr(_ viewer.Part, name, value string) {
 	if name == "data-mode" {
 		f.mode = value
@@ -36,6 +45,7 @@ func (f *fakeFigure) Mark(lines []running.Line, _ string)       {}
 // fakeView is a View that records what it is given.
 type fakeView struct {
 	harness *harness
+	missing []Part // the parts that the page lacks
 	text    map[Part]string
 	attr    map[Part]map[string]string
 	html    map[Part]string
@@ -63,10 +73,10 @@ type fakeView struct {
 }
 
 func newFakeView() *fakeView {
-	return &fakeView{text: map[Part]string{}, attr: map[Part]map[string]string{}, html: map[Part]string{}, value: map[Part]string{}, width: 900}
+	return &fakeView{missing: []Part{labpart.StepCaption, labpart.SteppedRuns}, text: map[Part]string{}, attr: map[Part]map[string]string{}, html: map[Part]string{}, value: map[Part]string{}, width: 900}
 }
 
-func (v *fakeView) Has(Part) bool                  { return true }
+func (v *fakeView) Has(p Part) bool                { return !slices.Contains(v.missing, p) }
 func (v *fakeView) Enable()                        {}
 func (v *fakeView) SetText(p Part, text string)    { v.text[p] = text }
 func (v *fakeView) SetValue(p Part, value string)  { v.value[p] = value }

@@ -5,7 +5,7 @@ import { hasState, stateOf, watchState } from "../../lib/figure.js";
 export function setUpCard() {
   const stage = document.getElementById("stage");
   const editor = document.getElementById("program");
-  const card = editor ?? stage?.querySelector(".lab, .lock-panel, .goals");
+  const card = editor ?? stage?.querySelector(".lab, .lock-panel, .goals, .series");
   if (!stage || !card) return;
 
   // Beside the lock panel, Show details is in the menu, and Hide details is a second button outside it.
