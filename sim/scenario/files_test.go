@@ -159,7 +159,7 @@ var badFiles = []struct{ name, text, want string }{
 	{"a shared option too long for a client", minimalWith("key: lock", "watchdog: 3s", "{id: A,", "{id: A, lock: {ttl: 2s},"), ":7: lock.watchdog: a lock with a TTL of 2s expires before its renewal after 3s; try ttl/3"},
 	{"a client's own, without kind", minimalWith("lock:\n  kind: redlock\n  key: lock\n", "", "{id: A,", "{id: A, lock: {ttl: 2s},"), `:6: clients.A.lock: "kind" is missing`},
 	// The clients.
-	{"an empty client list", minimalWith("  - {id: A, work: {on: invoice, takes: 1s}}", "  []"), ":9: clients: a scenario needs at least one client, such as {id: A, lock: {kind: redlock}, work: {on: invoice-42, takes: 1s}}"},
+	{"an empty client list", minimalWith("  - {id: A, work: {on: invoice, takes: 1s}}", "  []"), ":9: clients: a scenario needs at least one client, such as {id: A, lock: {kind: redlock}, work: {on: invoice-42, takes: 1s}}, unless it is only a cluster of Redis nodes, without a lock, resources, traffic or a program"},
 	{"null clients", minimalWith("  - {id: A, work: {on: invoice, takes: 1s}}\n", ""), ":8: clients: missing value; expected a list, such as [{id: A, lock: {kind: redlock}, work: {on: invoice-42, takes: 1s}}]"},
 	{"25 clients", withClients(25), ":33: clients.C24: a scenario can have at most 24 clients"},
 	{"a scalar for a client", minimalWith("{id: A, work: {on: invoice, takes: 1s}}", "A"), ":9: clients.0: expected a mapping with the keys id, lock, process, program, repeat, start, work"},
