@@ -1,0 +1,203 @@
+package emptycluster
+
+import (
+	"slices"
+
+	"lockstep/internal/playground/tap"
+	"lockstep/sim/trace"
+	"lockstep/web/truth"
+)
+
+// ReleaseScript is lock.CompareAndDelete, with quotes that need no escapes at a prompt.
+const ReleaseScript = "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) else return 0 end"
+
+// The TTLs of the suggested locks, in milliseconds. Each outlasts the rest of its cluster's hints.
+const (
+	oneNodeTTL  = "30000"
+	sentinelTTL = "60000"
+	quorumTTL   = "120000"
+)
+
+// A Hint says what to try next. The zero Hint says nothing.
+type Hint struct {
+	Name string       // the end of its phrase's key
+	Node trace.NodeID // the one that it is about and that gets the commands, or [tap.EveryNode]
+
+	Key, Client   string // as the visitor has typed them
+	Votes, Quorum int
+
+	Commands  [][]string // each is offered as a button
+	StartOver bool       // that is offered too
+}
+
+// Next returns the hint at a time, when that many of a complete run's events have happened.
+func Next(events []*trace.Event, happened int, now trace.Time) Hint {
+	l := readLedger(events[:happened], now)
+	if hint, ok := l.detour(); ok {
+		return hint
+	}
+	switch {
+	case hasRole(events[0], trace.RoleSentinel):
+		return l.underSentinel(events[happened:])
+	case slices.ContainsFunc(l.state.Nodes, func(n trace.NodeState) bool { return n.Role != trace.RoleMaster }):
+		return Hint{} // the hints do not fit other kinds of replication
+	case len(l.state.Nodes) == 1:
+		return l.onOneNode(&l.state.Nodes[0])
+	}
+	return l.byQuorum()
+}
+
+// detour returns the hint for a connection or a key on which the usual commands would not work.
+func (l *ledger) detour() (Hint, bool) {
+	for i := range l.state.Nodes {
+		n := &l.state.Nodes[i]
+		k, conn := l.keyOn(n.ID), l.connections[n.ID]
+		value, written := l.withoutNX[n.ID]
+		switch {
+		case n.Down:
+		case conn.inTransaction:
+			return Hint{Name: "multi", Node: n.ID, Commands: [][]string{{"EXEC"}, {"DISCARD"}}}, true
+		case conn.subscribed:
+			return Hint{Name: "subscribed", Node: n.ID, Commands: [][]string{{"RESET"}}}, true
+		case written && k != nil && k.Value == value && n.Role != trace.RoleReplica:
+			return Hint{Name: "unguarded", Node: n.ID, Key: l.key, StartOver: true}, true
+		}
+	}
+	return Hint{}, false
+}
+
+func (l *ledger) acquire(client, ttl string) [][]string {
+	return [][]string{{"SET", l.key, client, "NX", "PX", ttl}}
+}
+
+func (l *ledger) release(client string) [][]string {
+	return [][]string{{"EVAL", ReleaseScript, "1", l.key, client}}
+}
+
+// leader returns the client with the most grants, or else the name of a first client.
+func (l *ledger) leader() string { return append(l.clients(), "a")[0] }
+
+// rival returns another client than the leader, preferably one that the visitor has used.
+func (l *ledger) rival() string {
+	switch clients := l.clients(); {
+	case len(clients) > 1:
+		return clients[1]
+	case l.contested && l.refused != l.leader():
+		return l.refused
+	case l.leader() == "b":
+		return "a"
+	}
+	return "b"
+}
+
+// onOneNode leads from an acquisition, through a refusal, to the release.
+func (l *ledger) onOneNode(n *trace.NodeState) Hint {
+	h, k := Hint{Node: n.ID, Client: l.leader()}, l.keyOn(n.ID)
+	switch {
+	case len(l.grants) > 1:
+		h.Name, h.StartOver = "two.restart", true
+	case n.Down:
+		h.Name = "down"
+	case k == nil && len(l.grants) > 0:
+		h.Name, h.Commands = "empty", l.acquire(l.rival(), oneNodeTTL)
+	case k == nil && l.refused != "":
+		h.Name, h.Commands = "free", l.acquire(l.refused, oneNodeTTL)
+	case k == nil:
+		h.Name, h.Commands = "acquire", l.acquire(h.Client, oneNodeTTL)
+	case l.grantOn(n.ID) == nil: // the key has outlived its grant, as on a slow clock
+		return Hint{}
+	case k.Stays:
+		h.Name, h.Commands = "forever", [][]string{{"PEXPIRE", l.key, oneNodeTTL}}
+	case l.contested:
+		h.Name, h.Commands = "refused", l.release(h.Client)
+	default:
+		h.Name, h.Commands = "rival", l.acquire(l.rival(), oneNodeTTL)
+	}
+	return h
+}
+
+// underSentinel leads from cut replication, through a failover, to a second holder.
+func (l *ledger) underSentinel(future []*trace.Event) Hint {
+	if len(l.grants) > 1 {
+		return Hint{Name: "two.failover"}
+	}
+	i := truth.Primary(&l.state)
+	if i < 0 { // REPLICAOF has demoted it
+		return Hint{}
+	}
+	primary := &l.state.Nodes[i]
+	h, k, holder := Hint{Node: primary.ID, Client: l.leader()}, l.keyOn(primary.ID), l.grantOn(primary.ID)
+	var hasReplica, replicates, copied bool
+	for _, n := range l.state.Nodes {
+		if n.Follows == primary.ID && !n.Down {
+			hasReplica = true
+			replicates = replicates || !l.state.Link(string(primary.ID), string(n.ID)).Cut
+			copied = copied || (holder != nil && l.grantOn(n.ID) == holder)
+		}
+	}
+	switch {
+	case primary.Down && slices.ContainsFunc(future, isPromotion):
+		h.Name = "election"
+	case primary.Down:
+		h.Name, h.StartOver = "nobody", true
+	case k == nil && len(l.grants) > 0 && primary.Promoted > 0:
+		h.Name, h.Commands = "promoted", l.acquire(l.rival(), sentinelTTL)
+	case k == nil && len(l.grants) > 0:
+		h.Name, h.Commands = "empty", l.acquire(l.rival(), sentinelTTL)
+	case !hasReplica:
+		h.Name, h.StartOver = "alone", true
+	case copied:
+		h.Name, h.Commands = "copied", l.release(h.Client)
+	case replicates:
+		h.Name = "cut"
+	case k == nil:
+		h.Name, h.Commands = "acquire.cut", l.acquire(h.Client, sentinelTTL)
+	case holder != nil:
+		h.Name = "crash"
+	}
+	return h
+}
+
+// byQuorum leads through Redlock by hand, and then through a restart to a second holder.
+func (l *ledger) byQuorum() Hint {
+	leader, rival := l.leader(), l.rival()
+	votes := l.votes(leader)
+	var down, free, forgot, held trace.NodeID // the first node of each kind
+	for _, n := range slices.Backward(l.state.Nodes) {
+		switch g, empty := l.grantOn(n.ID), l.keyOn(n.ID) == nil; {
+		case n.Down:
+			down = n.ID
+		case empty && slices.Contains(votes, n.ID):
+			forgot = n.ID
+		case empty:
+			free = n.ID
+		case g != nil && g.client == leader:
+			held = n.ID
+		}
+	}
+	h := Hint{Client: leader, Votes: len(votes), Quorum: len(l.state.Nodes)/2 + 1}
+	holds, rivalHasAsked := h.Votes >= h.Quorum, l.contested && l.refused != leader && free == ""
+	switch {
+	case len(l.votes(rival)) >= h.Quorum:
+		h.Name, h.StartOver = "two.quorum", true
+	case h.Votes == 0 && free != "":
+		h.Name, h.Node, h.Commands = "majority", free, l.acquire(leader, quorumTTL)
+	case h.Votes == 0 && down != "":
+		h.Name, h.Node = "down", down
+	case !holds && free != "":
+		h.Name, h.Node, h.Commands = "more", free, l.acquire(leader, quorumTTL)
+	case !holds && held == "":
+		h.Name, h.StartOver = "split", true
+	case !holds:
+		h.Name, h.Node, h.Commands = "split", tap.EveryNode, l.release(leader)
+	case forgot != "":
+		h.Name, h.Node, h.Commands = "empty", forgot, l.acquire(rival, quorumTTL)
+	case !rivalHasAsked && held != "":
+		h.Name, h.Node, h.Commands = "quorum", tap.EveryNode, l.acquire(rival, quorumTTL)
+	case down != "":
+		h.Name, h.Node = "quorum.down", down
+	case held != "":
+		h.Name, h.Node = "forget", held
+	}
+	return h
+}

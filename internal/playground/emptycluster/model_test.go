@@ -1,0 +1,120 @@
+package emptycluster_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/playground/emptycluster"
+	"lockstep/internal/testing/coursetest"
+	"lockstep/sim/because"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// A model is what the clients believe. Unlike the ledger, it knows each command's meaning, and reads
+// the replies instead of the keys. It maps a client and a node to the end of that node's grant.
+type model map[[2]string]trace.Time
+
+// apply records a command. owner is the value that GET would have returned just before.
+func (m model) apply(e *trace.Event, node, owner string) {
+	seconds := func(text string) trace.Time {
+		var n trace.Duration
+		fmt.Sscan(text, &n)
+		return e.T.Add(n * trace.Second)
+	}
+	current := [2]string{owner, node}
+	switch name := e.Cmd[0]; {
+	case strings.HasPrefix(e.Reply, "(error)"), name == "GET":
+	case name == "SET" && len(e.Cmd) > 3:
+		if e.Reply == "OK" {
+			m[[2]string{e.Cmd[2], node}] = seconds(e.Cmd[5])
+		}
+	case name == "EXPIRE":
+		if e.Reply == "(integer) 1" && m[current] >= e.T {
+			m[current] = seconds(e.Cmd[2])
+		}
+	case name == "EVAL":
+		delete(m, [2]string{e.Cmd[4], node})
+	default: // it deletes or overwrites the key
+		delete(m, current)
+	}
+}
+
+func (m model) votes(client string, now trace.Time) (n int) {
+	for grant, until := range m {
+		if grant[0] == client && until > now {
+			n++
+		}
+	}
+	return n
+}
+
+func randomScript(rng *rand.Rand, targets []string) string {
+	pick := func(options ...string) string { return options[rng.IntN(len(options))] }
+	var lines []string
+	for range 30 {
+		to, client, ttl := pick(targets...), pick("a", "b", "c"), pick("3", "20", "200", "200")
+		acquire := to + " SET lock " + client + " NX EX " + ttl
+		lines = append(lines, pick(acquire, acquire, acquire, "restart n"+to[:1],
+			to+pick(" RELEASE "+client, " EXPIRE lock "+ttl, " GET lock"),
+			to+pick(" DEL x lock", " GETDEL lock", " FLUSHALL", " SET lock z", " RENAME lock x"),
+			pick("crash n"+to[:1], "cut", "wait")))
+	}
+	return strings.Join(lines, ";")
+}
+
+func TestHintsInventNoHolder(t *testing.T) {
+	play := coursetest.Player(t)
+	claimHolder := []string{"rival", "refused", "forever", "empty", "copied", "crash", "promoted", "quorum", "quorum.down", "forget"}
+	for _, cluster := range []struct {
+		id      string
+		targets []string
+		quorum  int
+	}{
+		{"try-redis", []string{"1"}, 1},
+		{"try-sentinel", []string{"1", "1", "2"}, 1},
+		{"try-five-nodes", []string{"12345", "12345", "123", "345", "2", "3", "45"}, 3},
+	} {
+		doubles := 0
+		for seed := range uint64(150) {
+			script := randomScript(rand.New(rand.NewPCG(seed, 0)), cluster.targets)
+			all, end := actions(script)
+			played, err := play(&run.Run{Scenario: cluster.id, Actions: all})
+			if err != nil {
+				t.Fatal(err)
+			}
+			events, st, m := because.Pointers(played), new(trace.State), model{}
+			for now := trace.Time(trace.Second / 2); now <= end; now = now.Add(trace.Second) {
+				for st.Seq < len(events) && events[st.Seq].T <= now {
+					e := events[st.Seq]
+					if e.Kind == trace.Exec && e.Who == trace.Operator {
+						node, owner := string(e.Node), ""
+						if k := st.Node(e.Node).Key("lock"); k != nil {
+							owner = k.Value
+						}
+						if cluster.quorum == 1 {
+							node = "any"
+						}
+						m.apply(e, node, owner)
+					}
+					st.Apply(e)
+				}
+				holders := slices.DeleteFunc([]string{"a", "b", "c"}, func(c string) bool { return m.votes(c, now) < cluster.quorum })
+				h := emptycluster.Next(events, st.Seq, now)
+				claimsTwo := strings.HasPrefix(h.Name, "two")
+				if claimsTwo {
+					doubles++
+				}
+				if (claimsTwo && len(holders) < 2) || (slices.Contains(claimHolder, h.Name) && !slices.Contains(holders, h.Client)) || h.Votes > m.votes(h.Client, now) {
+					t.Fatalf("%s, seed %d, at %v: hint %+v, but the grants are %v\n%s", cluster.id, seed, now, h, m, script)
+				}
+			}
+		}
+		if doubles == 0 {
+			t.Errorf("no run of %s had two holders", cluster.id)
+		}
+	}
+}
