@@ -19,6 +19,7 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/lockloss"
+	"lockstep/internal/playground/emptycluster"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -37,6 +38,9 @@ const (
 // Of answers the last action of a run, or all its faults together if none is an action. The trace
 // may be unfinished. It reports false if the rule has no answer.
 func Of(c phrase.Catalog, events []*trace.Event) (wire.Explanation, bool) {
+	if len(events) > 0 && emptycluster.Is(events[0]) {
+		return wire.Explanation{}, false
+	}
 	r := read(c, events)
 	if r == nil {
 		return wire.Explanation{}, false

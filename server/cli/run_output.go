@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -10,6 +11,7 @@ import (
 	"lockstep/internal/faultanswer"
 	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/timechart"
+	"lockstep/internal/playground/emptycluster"
 	"lockstep/server/internal/evidence"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
@@ -174,6 +176,13 @@ func writeText(env *environment, o *runOutput) error {
 		fmt.Fprintf(out, "\n%s\n", escape(answer.Text))
 	}
 	end := state.Stopped
+	if emptycluster.In(state) { // no rule applies to typed commands, so "verdict ok" would mislead
+		if !o.web {
+			fmt.Fprintln(out, o.phrases.Say("site.console.where", "command", "lockstep run "+escape(cmp.Or(o.file, s.ID))+" --web"))
+		}
+		_, err := fmt.Fprintf(out, "\nhash %s, run %s\n", end.Hash, o.link)
+		return err
+	}
 	if end.Why == trace.EndAsked && end.Verdict != trace.VerdictBroken {
 		fmt.Fprintln(out, o.phrases.Say("links.until"))
 	}

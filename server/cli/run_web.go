@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/playground/emptycluster"
 	"lockstep/internal/playground/shop"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -32,7 +33,11 @@ func serveLocally(env *environment, pages localPages) error {
 }
 
 func (p *runPage) announce(out io.Writer, address string) {
-	fmt.Fprintf(out, "\n%s\n", p.phrases.Say("links.open", "url", address+p.lang+"/run/"+p.pageLink))
+	page := "/run/" + p.pageLink
+	if emptycluster.Is(&p.events[0]) { // only the playground has the terminal
+		page = "/play/" + p.scenario.ID + "#r=" + p.pageLink
+	}
+	fmt.Fprintf(out, "\n%s\n", p.phrases.Say("links.open", "url", address+p.lang+page))
 }
 
 func (p *runPage) register(library *scenario.Library) error {

@@ -10,6 +10,7 @@ package narrate
 
 import (
 	"lockstep/internal/analysis/observation"
+	"lockstep/internal/playground/emptycluster"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
 	"lockstep/web/phrase"
@@ -91,5 +92,8 @@ type narrator struct {
 }
 
 func (nr narrator) end() string {
+	if emptycluster.In(nr.before) {
+		return nr.phrases.Say("event.end.empty", "why", nr.known("end", nr.e.Why))
+	}
 	return nr.phrases.Say("event.end", "why", nr.known("end", nr.e.Why), "verdict", nr.known("verdict", nr.e.Verdict))
 }

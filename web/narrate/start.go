@@ -3,11 +3,15 @@ package narrate
 import (
 	"slices"
 
+	"lockstep/internal/playground/emptycluster"
 	"lockstep/sim/trace"
 )
 
 // start introduces a run's clients, locks and nodes.
 func (nr narrator) start() string {
+	if emptycluster.Is(nr.e) {
+		return nr.phrases.Say("event.start.empty")
+	}
 	groups := nr.clientGroups()
 	args := nr.nodeArgs()
 	if len(groups) > 1 {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"lockstep/internal/analysis/diagnosis"
+	"lockstep/internal/playground/emptycluster"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
@@ -41,6 +42,9 @@ func Judge(c phrase.Catalog, events []*trace.Event) Verdict {
 func JudgeWithClock(c phrase.Catalog, events []*trace.Event, clock func(trace.Time) string) Verdict {
 	if len(events) == 0 || events[len(events)-1].Kind != trace.End {
 		return Verdict{Headline: c.Say("verdict.pending"), Seq: -1}
+	}
+	if emptycluster.Is(events[0]) {
+		return Verdict{Headline: c.Say("verdict.head.empty"), Seq: -1}
 	}
 	end := events[len(events)-1]
 	w := because.Of(events)

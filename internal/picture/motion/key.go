@@ -19,15 +19,23 @@ func (f *Frame) keyOf(n *trace.NodeState, name string) *trace.HeldKey {
 		return &n.Keys[0]
 	}
 	k := n.Key(name)
-	if k != nil && !k.Stays && n.Role == trace.RoleReplica && shop.In(f.st) {
-		// A replica hides an expired key until its primary deletes it, which a shop's lag delays.
-		left := n.Left(k, f.t)
-		if left <= 0 {
-			return nil
-		}
-		f.Until(f.t.Add(left))
+	if k != nil && shop.In(f.st) && f.hasExpired(n, k) {
+		return nil
 	}
 	return k
+}
+
+// hasExpired reports whether k is a replica's expired key. The replica hides it until its primary
+// deletes it, which lag or a partition delays.
+func (f *Frame) hasExpired(n *trace.NodeState, k *trace.HeldKey) bool {
+	if k.Stays || n.Role != trace.RoleReplica {
+		return false
+	}
+	left := n.Left(k, f.t)
+	if left > 0 {
+		f.Until(f.t.Add(left))
+	}
+	return left <= 0
 }
 
 func ttl(n *trace.NodeState, k *trace.HeldKey) countdown {
