@@ -66,29 +66,19 @@ func TestTapOpensTheConsole(t *testing.T) {
 	r.goal = hasCrash
 	r.open("late-charge", "")
 	r.do("tap", "node:n1")
-	if r.s.dialogs.current != Console || r.s.console.node != "n1" {
-		t.Errorf("dialog %d is open for node %q, want the console of n1", r.s.dialogs.current, r.s.console.node)
+	if open, node := r.view.has(Whole, "data-terminal"), r.view.value[labpart.ConsoleNode]; !open || node != "n1" {
+		t.Errorf("the terminal is open: %v, for node %q; want it open for n1", open, node)
 	}
 }
 
 func TestStartOverClearsTheConsoleLog(t *testing.T) {
 	r := newChallengeHarness(t, "command")
 	r.seek(faultTime)
-	r.s.console.open("n1")
-	r.s.Submit("console", []Field{{Name: "line", Value: "PING"}})
-	r.settle()
-	if got := r.view.html[ConsoleLog]; !strings.Contains(got, "PONG") {
-		t.Fatalf("the log is %q", got)
-	}
-	r.escape()
+	r.do("console", "")
+	r.enter("n1", "PING")
+	r.wantLog("n1> PING", "PONG")
 	r.do("start-over", "")
-	r.s.console.open("n1")
-	if got := r.view.html[ConsoleLog]; got != "" {
-		t.Errorf("after Start over, the log is %q", got)
-	}
-	if r.s.console.recall(true); r.view.value[ConsoleLine] != "PING" {
-		t.Errorf("the recalled command is %q", r.view.value[ConsoleLine])
-	}
+	r.wantLog()
 }
 
 // repairRun returns the run of the second challenge of newRoundsHarness, with a card's parameters.

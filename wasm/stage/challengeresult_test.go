@@ -16,7 +16,7 @@ func TestSkipReachesTheAnswerAtAnyTime(t *testing.T) {
 			r := newChallengeHarness(t, "command")
 			r.goal = func([]trace.Event) bool { return len(r.currentRun().Actions) > 0 }
 			r.seek(faultTime)
-			r.s.console.open("n1")
+			r.s.terminal.open("n1")
 			r.s.Submit("console", []Field{{Name: "line", Value: "FLUSHALL"}})
 			return r
 		},
@@ -44,8 +44,8 @@ func TestSkipReachesTheAnswerAtAnyTime(t *testing.T) {
 					r.step()
 				}
 				r.wantAttempt(phaseSolved, true)
-				if r.s.dialogs.current != Whole {
-					t.Errorf("dialog %d covers the answer", r.s.dialogs.current)
+				if r.s.dialogs.current != Whole || r.view.has(Whole, "data-terminal") {
+					t.Errorf("the terminal or dialog %d covers the answer", r.s.dialogs.current)
 				}
 			})
 		}
@@ -66,8 +66,6 @@ func TestHarmfulCommandEndsTheAttempt(t *testing.T) {
 		r.do("tap", "node:n1")
 		r.s.Submit("console", []Field{{Name: "line", Value: line}})
 		r.settle()
-		r.escape()
-		r.settle()
 		if got := r.view.attr[Whole]["data-phase"]; got != want {
 			t.Errorf("after %s, the phase is %s, want %s", line, got, want)
 		}
@@ -78,20 +76,19 @@ func TestCommandThatChangesNothingCostsNoMove(t *testing.T) {
 	r := newChallengeHarness(t, "command")
 	r.goal = func([]trace.Event) bool { return false }
 	r.seek(faultTime)
-	r.s.console.open("n1")
-	for _, step := range []struct{ line, moves, reply string }{
-		{"DEL missing", "0", "(integer) 0"},
-		{"SET k v", "1", "OK"},
-		{"DEL k", "1", r.v.Phrases().Say("card.again")},
+	r.s.terminal.open("n1")
+	for _, step := range []struct{ line, moves, lastReply, notice string }{
+		{"DEL missing", "0", "(integer) 0", r.v.Phrases().Say("viewer.challenge.free")},
+		{"SET k v", "1", "OK", ""},
+		{"DEL k", "1", "OK", r.v.Phrases().Say("card.again")},
 	} {
-		r.s.Submit("console", []Field{{Name: "line", Value: step.line}})
-		r.settle()
-		moves, reply := r.view.attr[Whole]["data-moves"], r.s.console.entries[len(r.s.console.entries)-1].reply
-		if moves != step.moves || !strings.Contains(reply, step.reply) {
-			t.Errorf("%s: %s moves and the reply %q, want %s and %q", step.line, moves, reply, step.moves, step.reply)
+		r.enter("n1", step.line)
+		moves, log := r.view.attr[Whole]["data-moves"], r.log()
+		if moves != step.moves || !strings.HasSuffix(log, step.lastReply) {
+			t.Errorf("%s: %s moves and the log %q, want %s and %q", step.line, moves, log, step.moves, step.lastReply)
 		}
-		if note := r.view.text[ConsoleWait]; (note != "") != (step.moves == "0") {
-			t.Errorf("%s: the note is %q", step.line, note)
+		if notice := r.view.text[ConsoleWait]; !strings.Contains(notice, step.notice) || (notice == "") != (step.notice == "") {
+			t.Errorf("%s: the notice is %q", step.line, notice)
 		}
 	}
 }

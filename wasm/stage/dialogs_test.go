@@ -70,39 +70,6 @@ func TestRejectedActionClosesMenu(t *testing.T) {
 	}
 }
 
-// Each error is logged under the command that caused it.
-func TestConsoleExplainsMissingReplies(t *testing.T) {
-	r := newHarness(t, clockJump, "")
-	ask := func(line string) string {
-		r.s.console.open("n1")
-		r.s.Submit("console", []Field{{Name: "line", Value: line}})
-		r.settle()
-		r.escape()
-		lines := r.s.console.entries
-		return lines[len(lines)-1].reply
-	}
-	r.seek(faultTime)
-	if got := ask("SET " + strings.Repeat("x ", run.MaxArgs+1)); !strings.Contains(got, "too many arguments") {
-		t.Errorf("reply to an overlong command = %q", got)
-	}
-	r.rejectAll = true
-	if got := ask("PING"); !strings.Contains(got, "There is no such thing.") || r.s.console.pending != nil {
-		t.Errorf("reply when the run is rejected = %q", got)
-	}
-	r.rejectAll = false
-	if got := ask("PING"); got != "PONG" && got != `"PONG"` {
-		t.Errorf("afterwards: %q", got)
-	}
-	r.key("End")
-	r.until = 3_000_000
-	if got := ask("PING"); !strings.Contains(got, "The run ended at ") {
-		t.Errorf("after the end: %q", got)
-	}
-	if got := r.s.console.entries[2].reply; !strings.Contains(got, "PONG") {
-		t.Errorf("the earlier reply changed to %q", got)
-	}
-}
-
 // Undo shifts branch indexes, which must not change the compared branch.
 func TestComparisonSurvivesUndo(t *testing.T) {
 	r := newHarness(t, clockJump, "")

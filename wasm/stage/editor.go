@@ -2,6 +2,7 @@ package stage
 
 import (
 	"lockstep/sim/run"
+	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
 	"lockstep/web/tree"
@@ -56,6 +57,17 @@ func (e *editor) showEdit(to *transition) {
 	}
 	e.history.commit()
 	e.address.write(to.push)
+}
+
+// playEditFrom is like showEdit, but plays on from the time of an edit in an empty cluster. Back in
+// the browser leaves that page, so it adds no history entry.
+func (e *editor) playEditFrom(at trace.Time) {
+	unchanged := e.switcher.upToDate() // the run already had this action, just ahead
+	e.showEdit(&transition{at: at, happened: -1, play: true})
+	if unchanged {
+		e.playback.shown.player.SeekTo(at, -1)
+		e.playback.resume()
+	}
 }
 
 // showError shows in the status line why an edit failed.

@@ -51,6 +51,7 @@ type fakeView struct {
 	html    map[Part]string
 	value   map[Part]string
 	events  []string // items of the event list
+	log     []string // entries of the terminal
 	filled  []Field
 	open    Part
 	focus   Part
@@ -118,12 +119,24 @@ func (v *fakeView) SetHTML(p Part, markup []byte) {
 	}
 }
 
-func (v *fakeView) Insert(_ Part, index int, markup []byte) {
-	v.events = slices.Insert(v.events, index, string(markup))
+func (v *fakeView) children(p Part) *[]string {
+	if p == ConsoleLog {
+		return &v.log
+	}
+	return &v.events
 }
 
-func (v *fakeView) Replace(_ Part, index int, markup []byte) { v.events[index] = string(markup) }
-func (v *fakeView) Remove(_ Part, index int)                 { v.events = slices.Delete(v.events, index, index+1) }
+func (v *fakeView) Insert(p Part, index int, markup []byte) {
+	*v.children(p) = slices.Insert(*v.children(p), index, string(markup))
+}
+
+func (v *fakeView) Replace(p Part, index int, markup []byte) {
+	(*v.children(p))[index] = string(markup)
+}
+
+func (v *fakeView) Remove(p Part, index int) {
+	*v.children(p) = slices.Delete(*v.children(p), index, index+1)
+}
 
 func (v *fakeView) Show(p Part, index int) {
 	if p == Events {

@@ -21,7 +21,7 @@ type faultMenu struct {
 	dialogs  *dialogs
 	editor   *editor
 	rules    *challengeRules
-	console  *console
+	terminal *terminal
 
 	target thing.Thing
 	offers []hands.Offer
@@ -162,7 +162,7 @@ func (m *faultMenu) choose(arg string) {
 		m.path = append(m.path, parseIndex(arg))
 		m.draw()
 	case o.Console:
-		m.console.open(m.target.Name)
+		m.terminal.open(m.target.Name)
 	case o.Amount == nil: // offers with a duration have their own buttons
 		m.inject(o.Action)
 	}

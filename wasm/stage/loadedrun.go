@@ -27,7 +27,8 @@ type loadedRun struct {
 	feed     *link.Feed
 	lastUsed int // runCache.useCount at the last use
 
-	counted *run.Run // caches moves
+	restsAt trace.Time // see scheduleRest; 0 if it does not rest
+	counted *run.Run   // caches moves
 	story   spacetime.Story
 	steps   []narratedStep   // narration cache by step; empty Text means not yet narrated
 	verdict *wire.Outcome    // nil until the server sends it
@@ -49,6 +50,9 @@ func (l *loadedRun) add(events []trace.Event, complete bool) {
 	}
 	l.player.Add(events, complete)
 	l.complete, l.counted = complete, nil
+	if complete {
+		l.scheduleRest()
+	}
 }
 
 // moves returns the run with only the actions that count in a challenge.

@@ -27,7 +27,7 @@ func (o *outcomeChange) request() {
 		return
 	}
 	o.before = nil
-	if before == now {
+	if before == now || now.isEmptyCluster() {
 		return
 	}
 	o.cancel()

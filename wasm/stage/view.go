@@ -58,7 +58,7 @@ const (
 	ConsoleTitle
 	ConsoleLog
 	ConsoleLine
-	ConsoleWait // notice to wait for the previous reply
+	ConsoleWait // the notice above the prompt
 	Share
 	ShareAddress
 	ShareCopied

@@ -34,6 +34,8 @@ export const nextLessonKey = "lockstep-next-lesson";
 export const watchPositionKey = "lockstep-watch";
 /** Written by static/boot/20-keep.js. */
 export const leftAddressKey = "lockstep-left";
+/** The fragment that holds the work on an empty cluster. */
+export const clusterKey = (/** @type {string} */ scenario) => `lockstep-cluster-${scenario}`;
 export const roomKey = (/** @type {unknown[]} */ ...parts) => ["lockstep.room", document.body.dataset.room, ...parts].join(".");
 export const ownQuestionKey = () => `lockstep-ask-${document.body.dataset.room}`;
 export const receiptsKey = () => `lockstep-receipts-${document.body.dataset.room}`;

@@ -139,7 +139,8 @@ export function setUpMoves() {
   };
 
   const unmark = () => all(".chosen", stage).forEach((move) => move.classList.remove("chosen"));
-  stage.addEventListener("close", unmark, true); // the tap only opened the console
+  stage.addEventListener("close", unmark, true); // the tap only opened a menu
+  watchState(stage, ["terminal"], unmark);
 
   const situation = () => {
     const { phase, moment, run, shown = run } = stateOf(stage);

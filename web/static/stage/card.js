@@ -29,7 +29,7 @@ export function setUpCard() {
   // Escape undoes Show details, unless it has something nearer to close.
   document.addEventListener("keydown", ({ key, target }) => {
     if (key !== "Escape" || editor || hasState(stage, "detail")) return;
-    const inStage = target === document.body || (target instanceof Element && target.matches("#stage :not(input[type=text], select)"));
+    const inStage = target === document.body || (target instanceof Element && target.matches("#stage :not(input[type=text], select, .terminal *)"));
     const covered = all(":is(dialog[open], #stage details[open], :popover-open, .popover-open)").some((open) => open.checkVisibility());
     if (inStage && !covered) usedToggle?.click();
   }, true);

@@ -2,11 +2,11 @@
 // on a phone.
 import { create } from "../../lib/dom.js";
 
-export function offerConsoleWords() {
-  const log = document.querySelector("[data-part=console-log]");
-  const row = document.querySelector(".console-words");
-  const field = document.querySelector(/** @type {"input"} */ ("[data-form=console] [name=line]"));
-  if (!log || !row || !field) return;
+/** @type {(terminal: HTMLElement, field: HTMLTextAreaElement) => void} */
+export function offerWords(terminal, field) {
+  const log = terminal.querySelector("[data-part=console-log]");
+  const row = terminal.querySelector(".console-words");
+  if (!log || !row) return;
 
   /**
    * Returns the first group of the latest match in the log.

@@ -1,0 +1,124 @@
+package stage
+
+import (
+	"strconv"
+
+	"lockstep/internal/playground/emptycluster"
+	"lockstep/internal/playground/rediscli"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/wasm/internal/labpart"
+	"lockstep/web/phrase"
+	"lockstep/web/tree"
+)
+
+func (l *loadedRun) isEmptyCluster() bool { return len(l.events) > 0 && emptycluster.Is(l.events[0]) }
+
+// scheduleRest makes the playback of a complete run wait for the next command while replication is cut.
+func (l *loadedRun) scheduleRest() {
+	if !l.isEmptyCluster() || len(l.run.Actions) == 0 {
+		return
+	}
+	if at, rests := emptycluster.RestsAt(l.events, l.run.Actions[len(l.run.Actions)-1].At); rests {
+		l.restsAt = at
+		l.player.SetHalts([]trace.Time{at})
+	}
+}
+
+// clusterGuide shows the hint below an empty cluster's prompt, and handles its Undo and Start over.
+type clusterGuide struct {
+	view     View
+	phrases  phrase.Catalog
+	playback *playback
+	history  *history
+	editor   *editor
+
+	source hintSource
+	shown  string
+}
+
+// hintSource holds everything that the hint depends on.
+type hintSource struct {
+	run      *loadedRun
+	happened int
+	second   trace.Time // a lock that a node has lost expires without an event
+}
+
+func (g *clusterGuide) draw() {
+	l, now := g.playback.shown, g.playback.now()
+	source := hintSource{l, l.player.Happened(), now / trace.Time(trace.Second)}
+	if !l.complete || source == g.source {
+		return
+	}
+	g.source = source
+	if h := g.markup(emptycluster.Next(l.events, source.happened, now)); string(h) != g.shown {
+		g.shown = string(h)
+		g.view.SetHTML(labpart.ConsoleHint, h)
+	}
+}
+
+func (g *clusterGuide) markup(hint emptycluster.Hint) (h html) {
+	if hint.Name == "" {
+		return nil
+	}
+	node := string(hint.Node)
+	h.write(`<p data-hint="%">%</p>`, hint.Name, g.phrases.Say("viewer.try."+hint.Name,
+		"node", node, "key", clip(hint.Key), "client", clip(hint.Client),
+		"n", strconv.Itoa(hint.Votes), "need", strconv.Itoa(hint.Quorum), "of", strconv.Itoa(len(g.playback.shown.redisNodes()))))
+	for _, args := range hint.Commands {
+		label := promptName(g.phrases, node) + ">"
+		for _, arg := range args {
+			if arg == emptycluster.ReleaseScript {
+				arg = "if …"
+			}
+			label += " " + clip(rediscli.Command(arg))
+		}
+		h.write(`<button class="btn" type="button" data-node="%" value="%">%</button>`, node, rediscli.Command(args...), label)
+	}
+	if hint.StartOver {
+		h.write(`<button class="btn" type="button" data-do="start-over">%</button>`, g.phrases.Say("card.start-over"))
+	}
+	return h
+}
+
+// startOver removes all commands and faults, as one step that Undo can take back.
+func (g *clusterGuide) startOver() {
+	if err := g.history.revise(func(r *run.Run) { r.Actions = nil }); err != nil {
+		g.editor.showError(err)
+		return
+	}
+	g.editor.showEdit(&transition{happened: -1})
+}
+
+// stepHistory applies an undo or a redo. It rewinds to the moment of an undone action, but stays
+// after all the others, so that the next command replaces none of them.
+func (g *clusterGuide) stepHistory(step func(*tree.Tree) bool) {
+	if !step(g.history.tree.Copy()) {
+		return
+	}
+	g.history.edit(func(t *tree.Tree) error { step(t); return nil })
+	at := g.playback.rewindFor(g.history.current().Run)
+	if len(g.history.current().Run.Actions) > 0 {
+		at = max(at, g.history.lastActionTime())
+	}
+	g.editor.showEdit(&transition{at: at, happened: -1, play: true, onShown: func() {
+		if l := g.playback.shown; l.restsAt > 0 && at >= l.restsAt {
+			l.player.Pause()
+		}
+	}})
+}
+
+// do runs the commands that work differently in an empty cluster, and reports whether name is one.
+func (g *clusterGuide) do(name string) bool {
+	switch name {
+	case "start-over":
+		g.startOver()
+	case "undo":
+		g.stepHistory((*tree.Tree).Undo)
+	case "redo":
+		g.stepHistory((*tree.Tree).Redo)
+	default:
+		return false
+	}
+	return true
+}

@@ -1,0 +1,162 @@
+package stage
+
+import (
+	entities "html"
+	"regexp"
+	"strings"
+	"testing"
+
+	"lockstep/internal/picture/pacing"
+	"lockstep/internal/playground/tap"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/wasm/internal/labpart"
+	"lockstep/web/scene"
+	"lockstep/web/thing"
+)
+
+var replicationLink = thing.Thing{Kind: thing.Link, Name: "n1", To: "n2"}.String()
+
+func newCluster(t *testing.T, name, fragment string) *harness {
+	r := newHarness(t, name, fragment)
+	r.f.SetTelling(pacing.ByBeats, false)
+	r.settle()
+	return r
+}
+
+// press is like do, but does not wait for playback to end.
+func (r *harness) press(name, arg string) {
+	r.s.Do(name, arg)
+	r.exchange()
+}
+
+func (r *harness) idle(seconds int) {
+	for range seconds * 1000 / 16 {
+		r.frame()
+	}
+}
+
+// followHints checks each hint in turn, and presses its command if it has one.
+func (r *harness) followHints(names ...string) {
+	r.Helper()
+	for _, name := range names {
+		hint := r.view.html[labpart.ConsoleHint]
+		if !strings.Contains(hint, `data-hint="`+name+`"`) || strings.Contains(hint, "viewer.try") || strings.Contains(hint, "{") {
+			r.Fatalf("the hint is %s, want %s\n%s", hint, name, r.log())
+		}
+		if button := regexp.MustCompile(`data-node="(.*?)" value="(.*?)"`).FindStringSubmatch(hint); button != nil {
+			r.enter(button[1], entities.UnescapeString(button[2]))
+		}
+	}
+}
+
+func (r *harness) wantTimeNote(text string) {
+	r.Helper()
+	if got := r.view.text[labpart.ConsoleTime]; !strings.Contains(got, text) {
+		r.Errorf("the terminal says %q, want %q", got, text)
+	}
+}
+
+func (r *harness) picture() string {
+	return string(scene.Draw(r.fig.state, r.fig.time, scene.Options{Layout: scene.Stage, Detail: scene.DetailKeys, Words: r.serverPhrases}).SVG())
+}
+
+func TestOneRedisCountsRealSeconds(t *testing.T) {
+	for _, reducedMotion := range []bool{false, true} {
+		r := newCluster(t, "try-redis", "")
+		r.v.SetReducedMotion(reducedMotion)
+		r.followHints("acquire", "rival", "refused", "free")
+		for i, seconds := range []int{28, 2} {
+			r.idle(seconds)
+			if expired := strings.HasSuffix(r.log(), "“lock” expires on n1."); expired != (i == 1) {
+				t.Errorf("at %v, the log is\n%s", r.fig.time, r.log())
+			}
+		}
+	}
+}
+
+func TestSlowReaderLosesALockInAFailover(t *testing.T) {
+	r := newCluster(t, "try-sentinel", "")
+	r.followHints("cut")
+	r.press("tap", replicationLink)
+	r.enter("n1", "SET mine x NX PX 10000")
+	r.idle(90)
+	r.enter("n1", "DEL mine")
+	r.press("undo", "")
+	r.idle(90)
+	r.wantTimeNote("Time waits")
+	r.followHints("crash")
+	r.press("tap", "node:n1")
+	r.followHints("election")
+	r.idle(90)
+	r.followHints("promoted", "two.failover")
+}
+
+func TestCutOffReplicaHidesItsExpiredKey(t *testing.T) {
+	r := newCluster(t, "try-sentinel", "")
+	r.enter("n1", "SET mine x PX 2500")
+	r.press("tap", replicationLink)
+	before := strings.Count(r.picture(), "mine = x")
+	r.idle(5)
+	if after := strings.Count(r.picture(), "mine = x"); before != 2 || after != 0 {
+		t.Errorf("the key is drawn %d times, and %d times after its TTL", before, after)
+	}
+}
+
+func TestRedlockByHand(t *testing.T) {
+	r := newCluster(t, "try-five-nodes", "")
+	r.followHints("majority", "more", "more", "quorum", "forget")
+	r.press("tap", "node:n1")
+	r.enter(tap.EveryNode, "PING")
+	if want := "n5: PONG\nPONG from 4 of 5 · 1 down"; !strings.HasSuffix(r.log(), want) {
+		t.Errorf("the log is\n%s", r.log())
+	}
+	r.followHints("quorum.down")
+	r.press("tap", "node:n1")
+	r.followHints("empty", "two.quorum")
+}
+
+func TestUndoAndLinksKeepTheLog(t *testing.T) {
+	r := newCluster(t, "try-redis", "")
+	r.enter("n1", "SET k v EX 9000\nGET k")
+	r.press("undo", "")
+	r.wantLog("n1> SET k v EX 9000", "OK")
+	r.press("redo", "")
+	r.press("start-over", "")
+	r.wantLog()
+	r.press("undo", "")
+	r.wantLog("n1> SET k v EX 9000", "OK", "n1> GET k", `"v"`)
+
+	r.s.Leave()
+	linked := newCluster(t, "try-redis", fragmentOf(r.page.address))
+	linked.wantLog(r.log())
+	linked.wantTimeNote("Time is paused")
+	linked.key("End")
+	linked.wantTimeNote("ten idle minutes")
+	linked.enter("n1", "clear\nTTL k")
+	linked.wantLog("n1> TTL k", "(integer) 8400")
+}
+
+func TestFullCluster(t *testing.T) {
+	full := run.Run{Scenario: "try-redis"}
+	for i := range run.MaxActions - 1 {
+		full.Actions = append(full.Actions, run.Action{At: trace.Time(i + 1), Verb: run.Command, Target: "n1", Args: []string{"INCR", "k"}})
+	}
+	r := newCluster(t, "try-redis", "r="+full.Link())
+	r.key("End")
+	r.enter("n1", "INCR k\nPING")
+	r.wantRefusal("PING", "Start over")
+	if log := r.log(); len(r.view.log) != maxLogEntries || !strings.HasPrefix(log, "n1> INCR k\n(integer) 301") || !strings.HasSuffix(log, "500") {
+		t.Errorf("the log has %d entries:\n%s", len(r.view.log), log)
+	}
+}
+
+func TestTypedTextStaysText(t *testing.T) {
+	r := newCluster(t, "try-redis", "")
+	r.enter("n1", "SET '<i>\"%' '<i>\u202e{n}' NX EX 60\nKEYS *\n<i>")
+	for place, markup := range map[string]string{"log": strings.Join(r.view.log, ""), "hint": r.view.html[labpart.ConsoleHint], "picture": r.picture()} {
+		if strings.Contains(markup, "<i>") || strings.Contains(markup, "\u202e") || !strings.Contains(markup, "&lt;i") || !strings.Contains(markup, "{n}") {
+			t.Errorf("the %s is %s", place, markup)
+		}
+	}
+}

@@ -1,0 +1,162 @@
+package stage
+
+import (
+	"slices"
+
+	"lockstep/internal/playground/tap"
+	"lockstep/sim/trace"
+	"lockstep/wasm/internal/labpart"
+	"lockstep/web/phrase"
+)
+
+// maxLogEntries is the number of the latest entries that the terminal draws.
+const maxLogEntries = 200
+
+// terminal is the console's panel beside the picture. Its log is read from the shown run up to the
+// playhead, so Undo, rewinding and links need nothing from it.
+type terminal struct {
+	view     View
+	phrases  phrase.Catalog
+	playback *playback
+	dialogs  *dialogs
+
+	opened  bool // an empty cluster's terminal is open regardless
+	cleared int  // the number of entries that "clear" has hidden
+
+	// What the page shows.
+	source           logSource
+	nodes            []string
+	first            int      // the index in the log of entries[0]
+	entries          []string // as markup
+	notice, timeNote string
+}
+
+// logSource holds everything that the log depends on.
+type logSource struct {
+	run                *loadedRun
+	happened, commands int
+}
+
+// open shows the terminal, with its prompt on a node unless that is "". The page moves the focus.
+func (t *terminal) open(node string) {
+	t.dialogs.close()
+	t.opened = true
+	t.draw()
+	if node != "" {
+		t.view.SetValue(labpart.ConsoleNode, node)
+	}
+	setFlag(t.view, Whole, "data-terminal", true)
+}
+
+func (t *terminal) close() {
+	if t.opened && !t.playback.shown.isEmptyCluster() {
+		t.opened = false
+		setFlag(t.view, Whole, "data-terminal", false)
+	}
+}
+
+// clear hides the entries so far.
+func (t *terminal) clear() {
+	t.draw()
+	t.cleared, t.source = t.first+len(t.entries), logSource{}
+}
+
+func (t *terminal) setNotice(text string) {
+	if text != t.notice {
+		t.notice = text
+		t.view.SetText(ConsoleWait, text)
+	}
+}
+
+func (t *terminal) draw() {
+	l, now := t.playback.shown, t.playback.now()
+	if visible := t.opened || l.isEmptyCluster(); !visible || !l.player.Ready() {
+		return
+	}
+	if note := t.describeTime(l); note != t.timeNote {
+		t.timeNote = note
+		t.view.SetText(labpart.ConsoleTime, note)
+	}
+	commands := l.commandsUntil(now)
+	if source := (logSource{l, l.player.Happened(), len(commands)}); source != t.source {
+		t.source = source
+		t.drawNodes(l)
+		t.drawLog(readLog(t.phrases, l, commands))
+	}
+}
+
+// describeTime says why no TTL is counting down, if one could be.
+func (t *terminal) describeTime(l *loadedRun) string {
+	p := l.player
+	switch untouched := l.isEmptyCluster() && len(l.run.Actions) == 0; {
+	case p.Playing() || untouched:
+	case l.restsAt > 0 && p.Time() == l.restsAt:
+		return t.phrases.Say("viewer.console.rests")
+	case !p.AtEnd():
+		return t.phrases.Say("viewer.console.paused")
+	case l.isEmptyCluster() && l.events[len(l.events)-1].Why == trace.EndAsked:
+		return t.phrases.Say("viewer.console.idle")
+	}
+	return ""
+}
+
+// redisNodes returns the nodes that take commands.
+func (l *loadedRun) redisNodes() (nodes []string) {
+	for _, n := range l.events[0].Nodes {
+		if n.Role == trace.RoleMaster || n.Role == trace.RolePrimary || n.Role == trace.RoleReplica {
+			nodes = append(nodes, string(n.ID))
+		}
+	}
+	return nodes
+}
+
+// drawNodes fills the menu at the prompt. That resets its choice, so it happens only if they differ.
+func (t *terminal) drawNodes(l *loadedRun) {
+	nodes := l.redisNodes()
+	if len(nodes) > 1 && l.isEmptyCluster() {
+		nodes = append(nodes, tap.EveryNode)
+	}
+	if slices.Equal(nodes, t.nodes) {
+		return
+	}
+	t.nodes = nodes
+	var h html
+	for _, node := range nodes {
+		h.write(`<option value="%">%</option>`, node, promptName(t.phrases, node))
+	}
+	t.view.SetHTML(labpart.ConsoleNode, h)
+}
+
+func promptName(phrases phrase.Catalog, node string) string {
+	if node == tap.EveryNode {
+		return phrases.Say("viewer.console.all")
+	}
+	return node
+}
+
+// drawLog keeps the entries that stay, so that a screen reader reads only the new ones.
+func (t *terminal) drawLog(log []logEntry) {
+	if len(log) < t.cleared { // Undo or Start over has gone back beyond "clear"
+		t.cleared = 0
+	}
+	first := max(t.cleared, len(log)-maxLogEntries)
+	for range min(first-t.first, len(t.entries)) {
+		t.view.Remove(ConsoleLog, 0)
+		t.entries = t.entries[1:]
+	}
+	var entries []string
+	for _, e := range log[first:] {
+		entries = append(entries, e.markup(t.phrases))
+	}
+	kept := 0
+	for kept < min(len(entries), len(t.entries)) && entries[kept] == t.entries[kept] {
+		kept++
+	}
+	for range t.entries[kept:] {
+		t.view.Remove(ConsoleLog, kept)
+	}
+	for i := kept; i < len(entries); i++ {
+		t.view.Insert(ConsoleLog, i, []byte(entries[i]))
+	}
+	t.first, t.entries = first, entries
+}

@@ -1,0 +1,95 @@
+package stage
+
+import (
+	"strconv"
+	"strings"
+
+	"lockstep/internal/playground/rediscli"
+	"lockstep/internal/playground/tap"
+	"lockstep/sim/run"
+	"lockstep/sim/unseen"
+	"lockstep/web/phrase"
+)
+
+// A logEntry is a command with the reply of each node that got it, or else a line by itself.
+type logEntry struct {
+	exchanges []*exchange
+	line      logLine
+}
+
+type exchange struct {
+	command *run.Action
+	reply   logLine
+}
+
+type logLine struct{ class, text string }
+
+// The classes of a logLine.
+const (
+	classTyped  = "typed"
+	classReply  = "reply"
+	classFailed = "reply failed"
+	classRemark = "remark" // Lockstep's own words
+)
+
+func (e logEntry) markup(phrases phrase.Catalog) string {
+	h := html("<li>")
+	for _, line := range e.lines(phrases) {
+		rows := strings.Split(line.text, "\n")
+		for i := range rows {
+			rows[i] = unseen.Escape(rows[i])
+		}
+		h.write(`<p class="%">%</p>`, line.class, strings.Join(rows, "\n"))
+	}
+	return string(h) + "</li>"
+}
+
+func (e logEntry) lines(phrases phrase.Catalog) []logLine {
+	if len(e.exchanges) == 0 {
+		return []logLine{e.line}
+	}
+	first := e.exchanges[0]
+	typed := "> " + rediscli.Command(first.command.Args...)
+	if len(e.exchanges) == 1 {
+		return []logLine{{classTyped, first.command.Target + typed}, first.reply}
+	}
+	lines := []logLine{{classTyped, promptName(phrases, tap.EveryNode) + typed}}
+	for _, x := range e.exchanges {
+		label := x.command.Target + ": "
+		indented := strings.ReplaceAll(x.reply.text, "\n", "\n"+strings.Repeat(" ", len(label)))
+		lines = append(lines, logLine{x.reply.class, label + indented})
+	}
+	return append(lines, logLine{classRemark, e.summary(phrases)})
+}
+
+// summary counts the equal replies, as in "OK from 3 of 5 · 2 down".
+func (e logEntry) summary(phrases phrase.Catalog) string {
+	count := map[string]int{}
+	for _, x := range e.exchanges {
+		count[x.reply.text]++
+	}
+	down := count[connectionRefused]
+	delete(count, connectionRefused)
+	var parts []string
+	for _, x := range e.exchanges {
+		if n, ok := count[x.reply.text]; ok {
+			parts = append(parts, phrases.Say("viewer.console.sum", "reply", clip(x.reply.text), "n", strconv.Itoa(n), "of", strconv.Itoa(len(e.exchanges))))
+			delete(count, x.reply.text)
+		}
+	}
+	if down > 0 {
+		parts = append(parts, phrases.Say("viewer.console.sum.down", "n", strconv.Itoa(down)))
+	}
+	return strings.Join(parts, " · ")
+}
+
+// maxQuoted is the number of characters that a hint or a remark quotes from a visitor's text.
+const maxQuoted = 20
+
+func clip(text string) string {
+	runes := []rune(unseen.Escape(strings.ReplaceAll(text, "\n", " ")))
+	if len(runes) > maxQuoted {
+		return string(runes[:maxQuoted-1]) + "…"
+	}
+	return string(runes)
+}
