@@ -1,14 +1,11 @@
+//go:build long
+
 package releasetest
 
 import (
-	"encoding/csv"
-	"encoding/json"
 	"fmt"
-	"html"
 	"os"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -73,20 +70,7 @@ func checkExercise6600175(t *testing.T, s *testServer, task string) {
 
 func (r room6600175) checkStored(t *testing.T, s *testServer) {
 	at := "/en/room/" + r.Code
-	votes, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(s.Expect(t, 200, at+"/answers.csv", r.Cookie, ""), "\ufeff"))).ReadAll()
-	mustSucceed(t, err)
-	first, right := slices.Index(votes[0], "first"), slices.Index(votes[0], "right")
-	if !slices.ContainsFunc(votes[1:], func(vote []string) bool { return vote[first] != "" && vote[first] == vote[right] }) {
-		t.Errorf("the vote is no longer right: %v", votes)
-	}
-
-	var steps []struct{ Row, Kind string }
-	attribute := regexp.MustCompile(`data-steps="(\[\{[^"]*)"`).FindStringSubmatch(s.Expect(t, 200, at+"/drive", r.Cookie, ""))
-	mustSucceed(t, json.Unmarshal([]byte(html.UnescapeString(attribute[1])), &steps))
-	stops := slices.DeleteFunc(steps, func(step struct{ Row, Kind string }) bool { return step.Row != "twice" || step.Kind != "stop" })
-	if len(stops) <= 2 {
-		t.Errorf("the figure twice has only %d stops", len(stops))
-	}
+	checkRoomOfStreams(t, s, r.Code, r.Cookie)
 
 	get := func(path, cookie string) any { return clitest.GetJSON[any](t, s, at+path, cookie) }
 	expectShape(t, "the viewer's result", fields{"status": "failing", "offered": true}, get("/task?name="+r.Task, r.Viewer))
