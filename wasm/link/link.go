@@ -285,7 +285,9 @@ func (l *Link) sendNext() {
 			return
 		}
 	}
-	l.port.Wake(0)
+	if l.connected { // otherwise the timer is the backoff's
+		l.port.Wake(0)
+	}
 }
 
 func (l *Link) setStatus(s Status) {

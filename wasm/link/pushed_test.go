@@ -225,3 +225,24 @@ func TestBadPushes(t *testing.T) {
 		t.Errorf("status %d, %d dials", l.Status(), p.dials)
 	}
 }
+
+func TestPushKeepsTheBackoff(t *testing.T) {
+	for _, pushed := range []string{"run-a", "run-b"} {
+		l, p := lazyLink()
+		var f collector
+		l.Follow("run-a", f.deliver)
+		l.Opened()
+		if pushed != "run-a" {
+			l.push("run-a", "", wire.Batch{Events: sampleRun(10)})
+		}
+		l.Closed(0)
+		l.push(pushed, "", wire.Batch{Events: sampleRun(10)})
+		if !f.complete || p.timer == 0 {
+			t.Fatalf("after a push of %s: complete %t, timer %v", pushed, f.complete, p.timer)
+		}
+		l.TimerFired()
+		if p.dials != 2 {
+			t.Errorf("after a push of %s: %d dials, want 2", pushed, p.dials)
+		}
+	}
+}
