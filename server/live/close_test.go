@@ -119,6 +119,15 @@ var shutdownCases = []shutdownCase{
 		during: func(t *testing.T, ts *testSession, _ []*real.Process) { ts.await("the read", isEvent(trace.Read, "A")) },
 	},
 	{
+		name:   "killed while holding a lock whose script has two keys",
+		client: options(trace.LockToken, func(o *lock.Options) { o.Fence = lock.FromScript }),
+		takes:  longTime, phase: trace.PhaseRead, removed: 1,
+		during: func(t *testing.T, ts *testSession, servers []*real.Process) {
+			ts.await("the read", isEvent(trace.Read, "A"))
+			realtest.Dial(t, servers[0].Addr()).Ask("DEL fence:" + key) // the counter is meant to stay
+		},
+	},
+	{
 		name: "never started", client: options(trace.LockToken),
 		during: func(t *testing.T, ts *testSession, _ []*real.Process) {
 			ts.Interrupt()

@@ -57,7 +57,8 @@ func parseCommand(cmd []string) (a commandInfo) {
 	case a.verb == "DELEX" && len(cmd) > 3:
 		a.key, a.token = cmd[1], cmd[3]
 	case a.verb == "EVAL" && len(cmd) > 4:
-		a.key, a.token = cmd[3], cmd[4]
+		keys, _ := strconv.Atoi(cmd[2])
+		a.key, a.token = cmd[3], cmd[3+keys]
 	case a.verb != "WAIT" && a.verb != "INFO" && a.verb != "SENTINEL" && len(cmd) > 1: // DEL, PEXPIRE, PEXPIREAT, INCR
 		a.key = cmd[1]
 	}
