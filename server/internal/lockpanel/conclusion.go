@@ -3,6 +3,7 @@ package lockpanel
 import (
 	"net/url"
 	"slices"
+	"strconv"
 
 	"lockstep/sim/lock"
 	"lockstep/sim/trace"
@@ -19,6 +20,7 @@ const (
 	Shorter     Advice = "shorter"
 	AddWatchdog Advice = "watchdog"
 	RenewSooner Advice = "renewal"
+	RaiseQuorum Advice = "quorum"
 )
 
 // The limits of the rule, which docs/playground.md states.
@@ -33,7 +35,7 @@ const (
 	maxWorksPerTTL  = 10
 )
 
-// A Conclusion says whether the TTL is right, in no particular language.
+// A Conclusion says whether the quorum and the TTL are right, in no particular language.
 type Conclusion struct {
 	Advice  Advice
 	TTL     trace.Duration // the one to try; 0 if the lock's own will do
@@ -55,12 +57,21 @@ func (s *Setup) Follow(c *Conclusion) url.Values {
 	if c.Advice == AddWatchdog {
 		fields.Set("watchdog", "on")
 	}
+	if c.Advice == RaiseQuorum {
+		fields.Set("quorum", strconv.Itoa(s.majority()))
+	}
 	return fields
 }
 
-// Conclude judges the TTL, given all of the setup's rows. It simulates nothing. The result is nil if
-// the rule is not made for this lock, or if the TTL is not its problem.
+// Conclude judges the quorum and then the TTL, given all of the setup's rows. It simulates nothing.
+// The result is nil if the rule is not made for this lock, or if its problem is another.
 func (s *Setup) Conclude(rows []Row) *Conclusion {
+	if s.config == nil || !s.isShop() {
+		return nil
+	}
+	if quorum := s.first().Lock.Quorum; s.independent() && quorum > 0 && quorum < s.majority() {
+		return &Conclusion{Advice: RaiseQuorum}
+	}
 	if !s.ruleApplies() || slices.ContainsFunc(rows, nobodyAcquires) {
 		return nil
 	}
@@ -115,21 +126,17 @@ func nobodyAcquires(r Row) bool {
 	return r.Fault == NoFault && r.State == Blocked && r.Reason != reasonStarved
 }
 
-// ruleApplies reports whether this is the user's own lock, and its TTL, work and watchdog say all that
+// ruleApplies reports whether the lock's TTL, work and watchdog say all that
 // matters about its expiry. The form Parameters can also make others.
 func (s *Setup) ruleApplies() bool {
-	if s.config == nil || !s.isShop() {
-		return false
-	}
 	first := s.first()
 	differs := func(c world.Client) bool {
 		return c.Lock.TTL != first.Lock.TTL || c.Lock.Watchdog != first.Lock.Watchdog || c.Job.Takes != first.Job.Takes
 	}
 	o := &first.Lock
 	checksOwner := slices.Contains([]string{trace.LockToken, trace.LockWatchdog, trace.LockRedlock}, o.Kind)
-	hasMajority := o.Quorum == 0 || o.Quorum >= s.majority()
 	renewsToTheEnd := !s.renews() || o.MaxExtensions == lock.NoLimit
-	return checksOwner && hasMajority && renewsToTheEnd && first.Job.Takes <= maxDuration && !slices.ContainsFunc(s.config.Clients, differs)
+	return checksOwner && renewsToTheEnd && first.Job.Takes <= maxDuration && !slices.ContainsFunc(s.config.Clients, differs)
 }
 
 // margin is the least of the TTL that is left while the holder works.

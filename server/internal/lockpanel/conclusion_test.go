@@ -62,7 +62,10 @@ func TestTheRuleOfTheConclusion(t *testing.T) {
 		"setup=single ttl=45 work=40 renewal=30":               "keep",
 		"setup=single ttl=45 work=44 renewal=44":               "",
 		"setup=single ttl=45 work=10min renewal=44":            "renewal renewal=15s",
-		"setup=redlock ttl=5 work=4 quorum=2":                  "",
+		"setup=redlock ttl=8 work=4 quorum=2":                  "quorum quorum=3",
+		"setup=redlock ttl=8 work=4 nodes=6 quorum=3":          "quorum quorum=4",
+		"setup=redlock ttl=8 work=4 quorum=4":                  "keep",
+		"scenario=redlock quorum=2":                            "",
 		"ttl=30 work=2 lock.kind=setpx":                        "",
 		"setup=single clients.B.work.takes=1m":                 "",
 		"setup=single watchdog=on lock.max_extensions=3 ttl=3": "",
@@ -85,7 +88,7 @@ func TestTheRuleOfTheConclusion(t *testing.T) {
 
 func TestTheButtonChangesOnlyWhatItNames(t *testing.T) {
 	f, say := newFixture(t), coursetest.Phrases(t, "en")
-	for _, typed := range []string{"", "timings=slowed lag=3s", "timings=slowed ttl=1h fencing=on", "timings=real", "setup=redlock"} {
+	for _, typed := range []string{"", "timings=slowed lag=3s", "timings=slowed ttl=1h fencing=on", "timings=real", "setup=redlock", "setup=redlock timings=slowed quorum=2"} {
 		s := f.setup(typed)
 		c := s.Conclude(nil)
 		pressed := f.press(s, c)
@@ -123,6 +126,7 @@ func TestTheWordsOfTheConclusion(t *testing.T) {
 		"setup=single ttl=45 work=1m renewal=30": "The lock is renewed too rarely. | If one renewal fails, the lock expires before the next. Renew after a third of the TTL. | Try every 15 s",
 		"setup=single ttl=60 work=10min":         "Renew this lock. | A TTL that fits this work would block others for 30 min after a crash. If you cannot renew, use 30 min. | Try a watchdog",
 		"setup=single ttl=1h work=5":             "A crash blocks others for 60 min. | Keep this TTL if the key also marks the job as done, covers time in a queue, or must outlast long pauses. | Try 5 min",
+		"setup=redlock ttl=5 work=4 quorum=2":    "The quorum is not a majority. | Two clients can each get 2 of the 5 nodes, and both hold the lock. | Try quorum 3",
 
 		// The rows show that the TTL is not the problem.
 		"ttl=5 work=4 min_replicas=3":                         "",

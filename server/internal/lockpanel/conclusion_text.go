@@ -1,6 +1,7 @@
 package lockpanel
 
 import (
+	"strconv"
 	"strings"
 
 	"lockstep/server/internal/lockterms"
@@ -32,6 +33,7 @@ func (s *Setup) DescribeConclusion(say phrase.Catalog, c *Conclusion, rows []Row
 		"ttl", exactly(say, s.first().Lock.TTL), "offer", exactly(say, c.TTL), "renewal", exactly(say, c.Renewal),
 		"fitting", exactly(say, roundOffer(worksPerOffer*s.first().Job.Takes)), "margin", about(say, s.margin()),
 		"pause", about(say, pause), "wait", about(say, crash),
+		"quorum", strconv.Itoa(s.first().Lock.Quorum), "nodes", strconv.Itoa(len(s.first().Lock.Nodes)), "majority", strconv.Itoa(s.majority()),
 	}
 	for i := range args {
 		args[i] = strings.ReplaceAll(args[i], " ", "\u00a0") // a number stays with its unit
@@ -57,6 +59,8 @@ func (s *Setup) DescribeConclusion(say phrase.Catalog, c *Conclusion, rows []Row
 		keys, t.Button = []string{"watchdog.why"}, sentence("try.watchdog")
 	case RenewSooner:
 		keys, t.Button = []string{"renewal.why"}, sentence("try.renewal")
+	case RaiseQuorum:
+		keys, t.Button = []string{"quorum.why"}, sentence("try.quorum")
 	case Shorter:
 		keys, t.Button = []string{"shorter.unless"}, sentence("try")
 		if crash == 0 {

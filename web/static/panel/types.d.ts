@@ -24,7 +24,7 @@ export interface Row {
 }
 
 export interface Conclusion {
-  kind: "keep" | "longer" | "shorter" | "watchdog" | "renewal";
+  kind: "keep" | "longer" | "shorter" | "watchdog" | "renewal" | "quorum";
   title: string;
   text: string;
   button?: string;
