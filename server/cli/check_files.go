@@ -241,7 +241,7 @@ func (f *checkedFile) check(ctx context.Context, job filecheck.Job, workers *pro
 		}
 	}()
 	if !isProgramFile(f.name) {
-		f.err = errors.New("expected a JavaScript or TypeScript file: .js, .mjs, .cjs, .ts, .mts or .cts; for any other lock, run its test with lockstep check -- COMMAND")
+		f.err = errors.New("expected a JavaScript or TypeScript file: .js, .mjs, .cjs, .ts, .mts or .cts; for any other lock, run its test with lockstep check -- COMMAND; for a log of redis-cli monitor, use lockstep check --monitor FILE")
 		return
 	}
 	packed, err := packProgram(workers, f.name, lockFiles...)

@@ -38,7 +38,7 @@ func TestCheckLog(t *testing.T) {
 			t.Errorf("%s prints\n%s\nwant %q", tt.args, got, tt.want)
 		}
 	}
-	for args, want := range map[string]string{"check": "PATH is missing", "check . --key k": "--key applies only to a log"} {
+	for args, want := range map[string]string{"check": "PATH is missing", "check . --key k": "--key applies only to a log", "check " + monitorLogs + "plain-del.log": "--monitor FILE"} {
 		if got := exitsWith(t, exitUsage, strings.Fields(args)...); !strings.Contains(got, want) {
 			t.Errorf("%s prints %q, want %q", args, got, want)
 		}
