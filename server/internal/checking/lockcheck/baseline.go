@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"lockstep/internal/analysis/diagnosis"
-	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
 
@@ -118,9 +117,15 @@ func (c *checker) firstOverrun() error {
 	return c.overruns[0]
 }
 
-func (c *checker) playAlone(cl cluster, r role, actions ...run.Action) (h *history) {
+func (c *checker) playAlone(cl cluster, r role) *history {
+	return c.playAloneIn(plan{cluster: cl}, r)
+}
+
+// playAloneIn is like [checker.playAlone], with the other settings of a plan.
+func (c *checker) playAloneIn(p plan, r role) (h *history) {
 	for _, d := range soloTimes {
-		h = c.play(plan{cluster: cl, roles: []role{r}, actions: actions, until: r.arrive.Add(d)})
+		p.roles, p.until = []role{r}, r.arrive.Add(d)
+		h = c.play(p)
 		if h.endedBy != trace.EndAsked || h.section(r.id).finished() || len(h.lockCommands(r.id, moment{}, moment{})) > futileCommands {
 			break
 		}

@@ -97,7 +97,7 @@ func (c *checker) locateFallback(f *Finding, section int) {
 		return
 	}
 	branches := func(probe run.Run, section int) (taken []coverage.Place, entered bool) {
-		h := c.playRun(probe, program, f.Replay.At.Add(settle))
+		h := c.playRun(probe, program, plan{until: f.Replay.At.Add(settle)})
 		for _, mark := range h.marks {
 			if len(h.sections) > section && mark.Before <= h.sections[section].enter.seq {
 				taken = append(taken, mark.Place)

@@ -203,7 +203,7 @@ func (c *checker) eachStep(id ID, steps [][]*command, p func(step []*command) []
 // play plays a run. If that fails, it returns an empty history, so the calling probe reports
 // that it did not reach its intended state.
 func (c *checker) play(p plan) *history {
-	h := c.playRun(c.compile(p), c.marked, p.until)
+	h := c.playRun(c.compile(p), c.marked, p)
 	c.addEvidence(h)
 	c.recordSweeps(h)
 	return h
@@ -211,7 +211,7 @@ func (c *checker) play(p plan) *history {
 
 // playRun plays a run with a variant of its program that has the same trace, apart from marks of
 // coverage. The history's replays keep the run's own program.
-func (c *checker) playRun(r run.Run, variant string, until trace.Time) *history {
+func (c *checker) playRun(r run.Run, variant string, p plan) *history {
 	c.slots <- struct{}{}
 	defer func() { <-c.slots }()
 	h, played := &history{}, r
@@ -220,7 +220,7 @@ func (c *checker) playRun(r run.Run, variant string, until trace.Time) *history 
 	}
 	played.Params = append(slices.Clone(r.Params[:len(r.Params)-1]), run.Param{Name: run.ProgramParam, Value: variant})
 	var refused *trace.Event
-	err := c.player.Play(c.ctx, &played, min(until, trace.Time(run.TimeLimit)), func(events []trace.Event) {
+	err := c.player.Play(c.ctx, &played, min(p.until, trace.Time(run.TimeLimit)), func(events []trace.Event) {
 		var marks []coverage.Mark
 		if variant != c.program {
 			events, marks = coverage.Split(events)
@@ -230,7 +230,7 @@ func (c *checker) playRun(r run.Run, variant string, until trace.Time) *history 
 		h.marks = marks
 	})
 	h.run = r
-	if refused != nil {
+	if refused != nil && !p.otherTime {
 		err = refusalError(h, refused)
 	}
 	c.mu.Lock()

@@ -79,6 +79,10 @@ type plan struct {
 	actions []run.Action
 	fencing bool       // the resource checks fencing tokens
 	until   trace.Time // when to stop the run; 0 plays it to its end
+
+	// The run is at another time of day, when the program may do other things. A call that Lockstep
+	// refuses then ends only that client, and the probe must not take its silence for a pass.
+	otherTime bool
 }
 
 func (c *checker) compile(p plan) run.Run {

@@ -7,7 +7,7 @@ import (
 
 // isBrief reports whether a file of a folder gets no more than its findings and one line.
 func (t Text) isBrief(r *Result) bool {
-	explainsFailure := (t.Strict && r.Incomplete()) || (r.Unanswered() && !r.Tolerated)
+	explainsFailure := (t.Strict && r.FailsStrictly()) || (r.Unanswered() && !r.Tolerated)
 	return r.Found && !t.Verbose && !t.Serving && !explainsFailure
 }
 
