@@ -83,7 +83,7 @@ func (w Watchdog) watch(
 // part keep
 
 // Keep calls work while renewing a lock that is valid until the given
-// time. If the lock is lost, it cancels the context passed to work.
+// time. If the lock is lost, it cancels work and returns ErrLost.
 func (w Watchdog) Keep(
 	ctx context.Context, until time.Time,
 	work func(context.Context) error,
@@ -106,7 +106,11 @@ func (w Watchdog) Keep(
 		wg.Wait()
 		expiry.Stop()
 	}()
-	return work(ctx)
+	err := work(ctx)
+	if context.Cause(ctx) == ErrLost && !errors.Is(err, ErrLost) {
+		return errors.Join(ErrLost, err)
+	}
+	return err
 }
 
 // end

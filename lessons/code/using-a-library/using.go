@@ -38,10 +38,19 @@ func WithLock(
 	defer renewer.Wait()
 	defer finish()
 	renewer.Go(func() { cancel(renew(running, mutex)) })
-	return task(taskCtx)
+	return explainLoss(taskCtx, task(taskCtx))
 }
 
 // end
+
+// explainLoss adds ErrLost to err if the loss canceled the task.
+func explainLoss(ctx context.Context, err error) error {
+	cause := context.Cause(ctx)
+	if errors.Is(err, context.Canceled) && errors.Is(cause, ErrLost) {
+		return errors.Join(cause, err)
+	}
+	return err
+}
 
 // lockWithRetry makes up to 24 attempts, each with a new token.
 func lockWithRetry(ctx context.Context, mutex *redsync.Mutex) error {

@@ -68,6 +68,20 @@ func TestWithLockRenewsWhileACanceledTaskStops(t *testing.T) {
 	}
 }
 
+func TestWithLockSaysWhyItCanceledATask(t *testing.T) {
+	t.Parallel()
+	rdb := dial(t, startServers(t, 1)[0])
+	mutex := redsync.New(goredis.NewPool(rdb)).NewMutex(invoiceLock, redsync.WithExpiry(3*time.Second), redsync.WithTimeoutFactor(0.5))
+	err := library.WithLock(t.Context(), mutex, func(ctx context.Context) error {
+		set(t, rdb, invoiceLock, "another owner")
+		<-ctx.Done()
+		return ctx.Err()
+	})
+	if !errors.Is(err, library.ErrLost) {
+		t.Errorf("got %v, want %v", err, library.ErrLost)
+	}
+}
+
 func TestUsingInJavaScript(t *testing.T) {
 	t.Parallel()
 	runNode(t, "tests/js/using.test.mjs", startServers(t, 3)...)

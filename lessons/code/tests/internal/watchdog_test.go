@@ -79,8 +79,26 @@ func TestWatchdogRenewsWhileCanceledWorkStops(t *testing.T) {
 			time.Sleep(20 * time.Second)
 			return context.Cause(ctx)
 		})
-		if !errors.Is(err, context.Canceled) || renewals != 6 {
+		if err != context.Canceled || renewals != 6 {
 			t.Errorf("got %v after %d renewals, want a cancellation after 6", err, renewals)
 		}
 	})
+}
+
+func TestKeepReportsALossWhateverTheWorkReturns(t *testing.T) {
+	t.Parallel()
+	for returned, want := range map[error]string{nil: "lock lost", watchdog.ErrLost: "lock lost", context.Canceled: "lock lost\ncontext canceled"} {
+		for _, outage := range []error{nil, errors.New("connection refused")} {
+			synctest.Test(t, func(t *testing.T) {
+				w := watchdog.Watchdog{TTL: 9 * time.Second, Bound: 100, Renew: func(context.Context) (bool, error) { return false, outage }}
+				err := w.Keep(t.Context(), time.Now().Add(w.TTL), func(ctx context.Context) error {
+					<-ctx.Done()
+					return returned
+				})
+				if !errors.Is(err, watchdog.ErrLost) || err.Error() != want {
+					t.Errorf("the work returns %v: got %q, want %q", returned, err, want)
+				}
+			})
+		}
+	}
 }
