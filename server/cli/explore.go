@@ -134,7 +134,7 @@ func (c *exploreCommand) searchError(phrases phrase.Catalog, err error) error {
 	case errors.As(err, new(*goal.Error)):
 		return usagef("--goal: %s", escape(err.Error()))
 	case explore.IsInputError(err):
-		return playInputError(err)
+		return playInputError(err, c.Set)
 	}
 	return err
 }

@@ -100,7 +100,7 @@ func (c *runCommand) Run(env *environment) error {
 		if input.Text == scenario.NoHandlerText {
 			return usagef("%s: %s", escape(argument), input.Text)
 		}
-		return playInputError(input)
+		return playInputError(input, c.Set)
 	}
 	if err != nil {
 		return err
@@ -298,8 +298,9 @@ func excerpt(text string) string {
 
 // playInputError reports a mistake that only playing a run reveals. Unless it has a position in the
 // scenario's file, it comes from --set, because everything else was validated earlier.
-func playInputError(err error) error {
-	if input, ok := errors.AsType[*scenario.InputError](err); ok && input.File != "" {
+func playInputError(err error, set []string) error {
+	input, ok := errors.AsType[*scenario.InputError](err)
+	if inFile := ok && input.File != ""; inFile || len(set) == 0 {
 		return usagef("%s", escape(err.Error()))
 	}
 	return usagef("--set: %s", escape(err.Error()))

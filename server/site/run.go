@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"lockstep/internal/picture/depiction"
+	"lockstep/internal/playground/emptycluster"
 	"lockstep/server/cells"
 	"lockstep/server/habits"
 	"lockstep/server/internal/checking/exploreapi"
@@ -158,7 +159,9 @@ func (rp *runPages) view(v *view, shown *lesson.Scene, events []trace.Event) (*r
 		c := summarizeRun(r, events)
 		x.Cell = append([]string{cells.Reason(v.phrases, &c.Cell)}, cellNotes(v.Lang, v.phrases, &c.Cell)...)
 	}
-	x.Verdict = v.Say("site.run.verdict", "outcome", end.Verdict, "hash", end.Hash)
+	if !emptycluster.Is(&events[0]) {
+		x.Verdict = v.Say("site.run.verdict", "outcome", end.Verdict, "hash", end.Hash)
+	}
 	steps, total := narrateSteps(v.phrases, events)
 	if len(steps) < total {
 		x.Truncated = v.Say("site.run.told.cut", "n", strconv.Itoa(len(steps)), "all", strconv.Itoa(total))
@@ -203,6 +206,9 @@ func keyMoment(events []trace.Event) trace.Time {
 
 // runBadge returns the badge and headline of a finished run.
 func runBadge(say phrase.Catalog, events []trace.Event) *badge {
+	if emptycluster.Is(&events[0]) {
+		return &badge{Sign: "…", Word: say.Say("rows.unchecked"), Means: verdict.Headline(say, events)}
+	}
 	result := events[len(events)-1].Verdict
 	class := result
 	if result == trace.VerdictError {
