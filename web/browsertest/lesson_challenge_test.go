@@ -109,7 +109,7 @@ func TestChallengeDialogScrollsIntoView(t *testing.T) {
 	b.waitInFrame("dialog:modal")
 }
 
-// The console covers the grade on a phone.
+// The terminal must not cover the grade on a phone.
 func TestConsoleSaysThatTheChallengeIsNotSolved(t *testing.T) {
 	t.Parallel()
 	b := open(t, serve(t).address+"en/lesson/stuck-locks", smallScreens[0])
@@ -120,11 +120,13 @@ func TestConsoleSaysThatTheChallengeIsNotSolved(t *testing.T) {
 	// The first two commands change nothing. The last one does damage, which ends the attempt.
 	for i, line := range []string{"DELEX lock:invoice-42 token", "DEL other", "DEL lock:invoice-42"} {
 		b.waitInFrame("[name=line]")
-		if eval[bool](b, inFrame(".console-grade")+".checkVisibility()") {
+		if eval[bool](b, inFrame("#stage")+`.dataset.phase !== "waiting"`) {
 			t.Fatalf("the attempt has ended before %s", line)
 		}
 		eval[bool](b, fmt.Sprintf(`(el => (el.value = %q, el.form.requestSubmit(), true))(%s)`, line, inFrame("[name=line]")))
 		b.wait(fmt.Sprintf("attempts === %d", i+1))
 	}
-	b.waitInFrame(".console-grade")
+	b.wait(skipJS(inFrame("#stage"), "missed"))
+	b.waitInFrame("[data-part=attempt-headline]")
+	b.waitInFrame("[name=line]")
 }

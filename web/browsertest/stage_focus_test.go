@@ -41,14 +41,14 @@ func testUnfocusedDialog(t *testing.T, f *frontend) {
 	}
 	g.openMenu(keyboard, "node:n1")
 	g.chooseItem(keyboard, "Run a command")
-	g.waitOpen("console")
-	eval[bool](g.tab, `document.querySelector("[data-part=console-log]").focus(), true`)
+	g.waitPrompt()
+	eval[bool](g.tab, `document.querySelector(".terminal-log").focus(), true`)
+	g.press(kb.Tab) // to the menu of nodes
 	g.press(kb.Tab)
 	if got := eval[string](g.tab, "document.activeElement.name ?? document.activeElement.localName"); got != "line" {
 		t.Errorf("Tab from the log focused %s, want the command field", got)
 	}
-	g.press(kb.Escape)
-	g.waitClosed()
+	g.closeTerminal()
 }
 
 // In a menu with no focused item, Up and Down move to the last and the first item.

@@ -227,7 +227,12 @@ func testIMEEnterDoesNotSubmit(t *testing.T, f *frontend) {
 		}},
 	} {
 		field.open()
-		g.waitOpen(field.part)
+		shown := dialog(field.part)
+		if field.part == "console" {
+			shown = "[data-terminal] .terminal:focus-within"
+		}
+		g.wait(fmt.Sprintf("document.querySelector(%q) !== null", shown))
+		g.waitPaint()
 		before := eval[string](g.tab, branchesFragmentJS)
 		eval[bool](g.tab, "document.activeElement.value = '1s', document.activeElement.select(), true")
 		eval[bool](g.tab, `(window.submitted = 0, document.addEventListener("submit", () => submitted++, {capture: true}), true)`)
@@ -235,7 +240,7 @@ func testIMEEnterDoesNotSubmit(t *testing.T, f *frontend) {
 		confirm(13)
 		compose("")
 		confirm(229)
-		if n := eval[int](g.tab, "submitted"); n != 0 || g.count(dialog(field.part)) != 1 || eval[string](g.tab, branchesFragmentJS) != before {
+		if n := eval[int](g.tab, "submitted"); n != 0 || g.count(shown) != 1 || eval[string](g.tab, branchesFragmentJS) != before {
 			t.Errorf("an IME Enter submitted or closed the %s form (%d submissions)", field.part, n)
 		}
 		if got := eval[string](g.tab, "document.activeElement.form?.dataset.form"); got != field.part {
@@ -247,7 +252,7 @@ func testIMEEnterDoesNotSubmit(t *testing.T, f *frontend) {
 		g.wait("submitted > 0")
 		if field.part == "console" {
 			g.wait(`document.querySelector("[data-part=console-log] .reply")?.textContent.includes("ERR") === true`)
-			g.press(kb.Escape)
+			g.closeTerminal()
 		}
 		g.waitClosed()
 		g.waitPaint()

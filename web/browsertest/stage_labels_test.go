@@ -150,15 +150,15 @@ func (g stage) checkMenuLayouts(s screen, name string) {
 func (g stage) checkConsoleLayout(s screen) {
 	g.t.Helper()
 	g.dispatchClick(dialog("menu") + " li:last-child .offer")
-	g.waitOpen("console")
+	g.waitPrompt()
 	g.checkLayout(s, "console")
 	for _, line := range []string{"GET lock:stock-7", "SUBSCRIBE " + strings.Repeat("a-long-channel-", 8)} {
-		log := g.count(dialog("console") + " .log li")
+		log := g.count(terminalEntries)
 		g.typeLine(line)
-		g.wait(fmt.Sprintf("document.querySelectorAll(%q).length > %d", dialog("console")+" .log li", log))
+		g.wait(fmt.Sprintf("document.querySelectorAll(%q).length > %d", terminalEntries, log))
 	}
 	g.checkLayout(s, "console with replies")
-	g.closeDialog()
+	g.closeTerminal()
 }
 
 // checkLongBranchName renames the branch to a name of the maximum length and checks the

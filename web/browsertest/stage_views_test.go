@@ -252,8 +252,8 @@ func testNodeConsole(t *testing.T, f *frontend) {
 	g.stepTo(g.narration(trace.Hold, "A"))
 	g.openMenu(keyboard, "node:n1")
 	g.chooseItem(keyboard, "Run a command…")
-	g.waitOpen("console")
-	log := func() []string { return g.texts(dialog("console") + " [data-part=console-log] li") }
+	g.waitPrompt()
+	log := func() []string { return g.texts(terminalEntries) }
 	field := func() string { return eval[string](g.tab, "document.activeElement.value") }
 	send := func(line, reply string) {
 		t.Helper()
@@ -272,7 +272,9 @@ func testNodeConsole(t *testing.T, f *frontend) {
 	send("PTTL lock:invoice-42", "99")
 	send("LPUSH lock:invoice-42 x", "WRONGTYPE")
 	send("FOO", "ERR")
-	send(`SET "a b`, "quote")
+	g.typeLine(`SET "a b`)
+	g.waitShown(".terminal-notice", "quote")
+	eval[bool](g.tab, `document.activeElement.value = "", true`)
 	for _, want := range []string{`SET "a b`, "FOO", "LPUSH lock:invoice-42 x"} {
 		g.press(kb.ArrowUp)
 		g.waitPaint()
@@ -285,22 +287,18 @@ func testNodeConsole(t *testing.T, f *frontend) {
 	if got := field(); got != "FOO" {
 		t.Errorf("Down recalled %q, want FOO", got)
 	}
-	g.press(kb.Escape)
-	g.waitClosed()
+	eval[bool](g.tab, `document.activeElement.value = "", true`)
+	g.closeTerminal()
 	if got := eval[string](g.tab, "document.activeElement.dataset.thing"); got != "node:n1" {
 		t.Errorf("focus after Escape = %q, want node:n1", got)
 	}
 	// A command is recorded as an action.
 	g.openMenu(mouse, "node:n2")
 	g.chooseItem(mouse, "Run a command…")
-	g.waitOpen("console")
-	if got := log(); len(got) != 0 {
-		t.Errorf("n2’s console shows n1’s log: %q", got)
-	}
+	g.waitPrompt()
 	g.typeLine("DEL lock:invoice-42")
-	g.wait(`document.querySelectorAll("[data-part=console-log] li .reply").length === 1`)
-	g.press(kb.Escape)
-	g.waitClosed()
+	g.waitShown(terminalEntries, "n2> DEL lock:invoice-42(integer) 1")
+	g.closeTerminal()
 	if got := eval[string](g.tab, g.part("stage")+`.querySelector('[data-part="state-n2"]').textContent`); strings.Contains(got, "lock:invoice-42") {
 		t.Errorf("the key is still shown after DEL: %q", got)
 	}

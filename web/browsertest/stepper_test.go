@@ -1,0 +1,97 @@
+//go:build browser
+
+package browsertest
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+const stepButton = ".step-buttons .btn-main"
+
+// waitOnFirstScreen waits until all of an element is visible without scrolling the page.
+func (b *tab) waitOnFirstScreen(selector string) {
+	b.t.Helper()
+	b.wait(fmt.Sprintf(`(el => el?.checkVisibility() && el.getBoundingClientRect().bottom + scrollY <= innerHeight)(document.querySelector(%q))`, selector))
+}
+
+func (b *tab) waitShown(selector, text string) {
+	b.t.Helper()
+	b.wait(fmt.Sprintf(`[...document.querySelectorAll(%q)].some(el => el.checkVisibility() && el.textContent.replace(/\s/g, " ").includes(%q))`, selector, text))
+}
+
+func TestStepperJourney(t *testing.T) {
+	t.Parallel()
+	axe, f := needAxe(t), serve(t)
+	b := open(t, f.address+"en/", screen{width: 1366, height: 768, reducedMotion: true})
+	b.follow("#to-stepper")
+	g := waitStage(b)
+	step := func(presses int) {
+		for range presses {
+			g.press(kb.ArrowRight)
+		}
+	}
+	step(3)
+	g.enterOn(targetSelector("node:n3"))
+	step(5)
+	g.waitShown("#code-pane [aria-current] samp", "= 9.808 s")
+	g.wait(`(list => list.scrollHeight <= list.clientHeight)(document.querySelector("#code-pane ol"))`)
+	if found := g.axeViolations(axe); len(found) > 0 {
+		t.Error(found)
+	}
+
+	g.pressAction(mouse, "share")
+	g.waitOpen("share")
+	shared := open(t, eval[string](b, g.part("share-address")+".value"), smallPhone)
+	shared.waitShown(".step-caption", "4 of 5 votes")
+	g.closeDialog()
+
+	for _, ninth := range []string{"pays twice", "token 1 < highest 2"} {
+		g.press(kb.End)
+		g.follow(".next-run")
+		g.waitShown(".step-caption", "in your database")
+		step(9)
+		g.waitShown(".step-caption, #code-pane samp", ninth)
+	}
+	g.clickOn(".series [data-do=start-over]")
+	g.waitShown(".step-caption", "in your database")
+}
+
+func TestStepperInTheShopKeepsItsPlace(t *testing.T) {
+	t.Parallel()
+	g := waitStage(open(t, serve(t).address+"en/play?setup=redlock", screen{width: 1366, height: 768, reducedMotion: true}))
+	g.clickOn("#stage .more")
+	g.clickOn("#tools [data-arg=code]")
+	g.wait(fmt.Sprintf("document.activeElement.matches(%q)", stepButton))
+	g.press(kb.Home)
+	for range 3 {
+		g.press(kb.Enter)
+	}
+	g.waitShown(".step-caption", "Step 3")
+	g.waitNavigation(func() { eval[bool](g.tab, "location.reload(), true") })
+	g.waitShown(".step-caption", "Step 3")
+	g.clickOn(".leave-stepper")
+	g.waitOnFirstScreen(".lock-panel .field")
+}
+
+func TestStepperAndTerminalFitAShortPhone(t *testing.T) {
+	t.Parallel()
+	f, taller := serve(t), smallPhone
+	taller.height = 667
+	b := blankTab(t, taller)
+	for _, lang := range []string{"en", "ms", "zh"} {
+		b.navigate(f.address + lang + "/")
+		b.resize(taller)
+		b.waitOnFirstScreen("#to-stepper")
+		b.waitOnFirstScreen("#to-console")
+		b.resize(smallPhone)
+		b.waitOnFirstScreen(".home-captions .shown")
+		for page, button := range map[string]string{"redlock-steps-pause": stepButton, "try-five-nodes": ".terminal-hint button"} {
+			b.navigate(f.address + lang + "/play/" + page)
+			waitStage(b).waitOnFirstScreen(button)
+			b.checkWidth(smallPhone)
+		}
+	}
+}
