@@ -88,6 +88,7 @@ func gradeOf(results []grading.Result) gradebook.Grade {
 func describeExercise(library *scenario.Library, c phrase.Catalog, play grading.Player, x *lesson.Exercise, results []grading.Result) (programReply, error) {
 	index := grading.Shown(x.Checks, results)
 	shown := results[index]
+	shown.Events = shown.Trace()
 	if shown.Events == nil && shown.Problem == nil { // a lock check keeps no traces
 		replay, err := grading.Play(play, shown.Run)
 		if err != nil {

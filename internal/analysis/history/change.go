@@ -113,7 +113,7 @@ func (c *Change) measure(cmd []string) {
 		return
 	}
 	counter := IsCounting(cmd)
-	if !counter && !isScript(cmd) && !isNamed(cmd, "EXEC") {
+	if !counter && !IsScript(cmd) && !isNamed(cmd, "EXEC") {
 		return
 	}
 	from, fromErr := strconv.ParseInt(c.Before.Value, 10, 64)

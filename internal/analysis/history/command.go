@@ -32,7 +32,7 @@ func (c *Command) Is(names ...string) bool { return c != nil && slices.Contains(
 // or a script's ARGV.
 func Arguments(cmd []string) []string {
 	first := 2
-	if isScript(cmd) && len(cmd) > 2 {
+	if IsScript(cmd) && len(cmd) > 2 {
 		keys, _ := strconv.Atoi(cmd[2])
 		first = 3 + min(max(keys, 0), len(cmd))
 	}
@@ -42,7 +42,8 @@ func Arguments(cmd []string) []string {
 // IsCounting reports whether a command is INCR, DECR or one of their variants.
 func IsCounting(cmd []string) bool { return hasPrefix(cmd, "INCR") || hasPrefix(cmd, "DECR") }
 
-func isScript(cmd []string) bool { return hasPrefix(cmd, "EVAL") }
+// IsScript reports whether a command is EVAL or one of its variants.
+func IsScript(cmd []string) bool { return hasPrefix(cmd, "EVAL") }
 
 func isNamed(cmd []string, name string) bool { return len(cmd) > 0 && strings.EqualFold(cmd[0], name) }
 
@@ -72,7 +73,7 @@ func (h *History) newCommand(e *trace.Event, who string, node trace.NodeID) *Com
 	if len(e.Cmd) > 0 {
 		c.Name = strings.ToUpper(e.Cmd[0])
 	}
-	if isScript(e.Cmd) && len(e.Cmd) > 2 {
+	if IsScript(e.Cmd) && len(e.Cmd) > 2 {
 		c.Script = e.Cmd[1]
 	}
 	if send := h.sends[e.Msg]; send != nil {

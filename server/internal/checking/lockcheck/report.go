@@ -142,6 +142,11 @@ func (f Finding) kind() string {
 	return strings.TrimSuffix(strings.TrimPrefix(f.Headline.key, "check."+string(f.ID)+"."), ".headline")
 }
 
+// Name identifies the way in which a lock failed, such as "owner-only-release.race".
+func (f Finding) Name() string {
+	return strings.TrimSuffix(strings.TrimPrefix(f.Headline.key, "check."), ".headline")
+}
+
 // SameAs reports whether two findings concern the same requirement and line.
 func (f Finding) SameAs(other Finding) bool { return f.ID == other.ID && f.Position == other.Position }
 

@@ -45,14 +45,14 @@ func TestCaughtBugIsNamedHoweverItIsHandled(t *testing.T) {
 		{"through a library", "using-a-library/write-using", 1, "entr()", "threw ReferenceError", []string{"enter()", "entr()"}},
 		{"in a requirement", acquire, 7, "RELESE", "threw ReferenceError", []string{bareRelease, "try { await client.eval(RELESE); }\ncatch ({ message }) {}"}},
 		{"allSettled", "redlock-in-five-steps/write-redlock", 3, "RELESE", "threw ReferenceError", []string{"(client) => client.eval(RELEASE", "async (client) => client.eval(RELESE"}},
-		{"after another mistake", acquire, 1, "client.set", "threw ReferenceError", []string{"5000", "5", bareRelease, "try { RELESE; } catch {}"}},
+		{"after another mistake", acquire, 1, noLine, "threw ReferenceError", []string{"5000", "5", bareRelease, "try { RELESE; } catch {}"}},
 	} {
 		x := exerciseNamed(tt.exercise)
 		source, checks := edited(t, x.Solution, tt.edits), x.Checks[tt.check-1:tt.check]
 		result := must(c.grader.Grade(t.Context(), c.play, checks, source))[0]
 		f := explainCheck(t, c.phrases, checks[0], result)
 		text := f.Actual + f.Cause
-		if !strings.Contains(strings.Split("\n"+source, "\n")[f.Line], tt.blames) || !strings.Contains(text, tt.says) {
+		if !marks(source, f.Line, tt.blames) || !strings.Contains(text, tt.says) {
 			t.Errorf("%s: got %+v, want it to blame %q and say %q", tt.name, f, tt.blames, tt.says)
 		}
 		if strings.Count(text, "Error: ") != 1 || strings.Contains(text, "Nothing handled") {

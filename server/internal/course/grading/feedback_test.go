@@ -49,8 +49,7 @@ func testSubmissions(t *testing.T, grader *grading.Grader, play grading.Player, 
 			if s.blames != "" || check.Caller != nil { // which limit stops an endless run depends on the machine
 				report.WriteString(text)
 			}
-			unmarked := f.Line == 0 && check.Caller == nil
-			if !strings.Contains(line, s.blames) || unmarked && s.blames != noLine || !strings.Contains(f.Actual+f.Cause, s.says) {
+			if !marks(source, f.Line, s.blames) || !strings.Contains(f.Actual+f.Cause, s.says) {
 				t.Errorf("want check %d to blame %q and say %q; got %s", s.fails, s.blames, s.says, text)
 			}
 		}
@@ -128,21 +127,20 @@ func explainCheck(t *testing.T, phrases map[string]phrase.Catalog, check lesson.
 // testOtherGoals covers the goals that authors can write but the course does not use.
 func testOtherGoals(t *testing.T, play grading.Player, phrases map[string]phrase.Catalog, x *lesson.Exercise) {
 	result := must(grading.Play(play, grading.WithProgram(x.Checks[0].Run, x.Solution)))
-	for text, want := range map[string]struct{ blames, actual string }{
-		"not holds(B)":          {"client.set", "B acquires the lock."},
-		"holds(A, after 1s)":    {"client.set", "A does not acquire the lock at 1 s or later."},
-		"holds(B, before 50ms)": {"", "B did not acquire the lock until 1."},
-		"holds(B, before 1s)":   {"client.set", "B did not acquire the lock until 1."},
-		"not writes(B)":         {"work()", "report accepted a write from B."},
-		"refused(A)":            {"work()", "The resource rejects no write from A."},
-		"outcome(guarded)":      {"", "The run ends with nothing wrong."},
-		"violated(lost-update)": {"", "No update is lost."},
-		"promoted(n1)":          {"", "n1 does not become the primary."},
+	for text, want := range map[string]string{
+		"not holds(B)":          "B acquires the lock.",
+		"holds(A, after 1s)":    "A does not acquire the lock at 1 s or later.",
+		"holds(B, before 50ms)": "B did not acquire the lock until 1.",
+		"holds(B, before 1s)":   "B did not acquire the lock until 1.",
+		"not writes(B)":         "report accepted a write from B.",
+		"refused(A)":            "The resource rejects no write from A.",
+		"outcome(guarded)":      "The run ends with nothing wrong.",
+		"violated(lost-update)": "No update is lost.",
+		"promoted(n1)":          "n1 does not become the primary.",
 	} {
 		f := explain(t, phrases, must(goal.Parse(text)), result)
-		line := strings.Split(x.Solution, "\n")[max(f.Line, 1)-1]
-		if !strings.Contains(line, want.blames) || !strings.Contains(strings.ToLower(strings.Join(strings.Fields(f.Actual), " ")), strings.ToLower(want.actual)) {
-			t.Errorf("%s: got %+v, want %+v", text, f, want)
+		if f.Line != 0 || !strings.Contains(strings.ToLower(strings.Join(strings.Fields(f.Actual), " ")), strings.ToLower(want)) {
+			t.Errorf("%s: got %+v, want %q and no mark on the solution", text, f, want)
 		}
 	}
 	// A crashes before it has the lock, and B holds the lock and does not write.

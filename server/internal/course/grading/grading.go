@@ -52,9 +52,18 @@ type Result struct {
 	Unverified *Unverified        // why the check could not be judged, or nil
 	Repeat     *Repeat            // the job that a client did twice although it has only one, or nil
 
-	caught     *CaughtBug // from a replay, because the program may not print it
-	failsAlone bool       // the lock check could not start, because a single client fails
-	runaway    bool       // the program was still running when a limit ended the run
+	replayed   []trace.Event // the run of a Finding, because a lock check keeps no traces
+	caught     *CaughtBug    // from a replay, because the program may not print it
+	failsAlone bool          // the lock check could not start, because a single client fails
+	runaway    bool          // the program was still running when a limit ended the run
+}
+
+// Trace returns the result's events, or else those of the run that shows its Finding, or nil.
+func (r *Result) Trace() []trace.Event {
+	if r.Events != nil {
+		return r.Events
+	}
+	return r.replayed
 }
 
 // DidNotRun reports whether the program did not compile or was stopped.

@@ -166,7 +166,7 @@ func testWrongAnswer(t *testing.T, play grading.Player, phrases map[string]phras
 		line := strings.Split("\n"+a.source, "\n")[f.Line]
 		t.Logf("check %d at %v: %s\nline %d: %s", i+1, trace.Duration(f.At), text, f.Line, line)
 		plain := strings.NewReplacer("\u00a0", " ", "\u202f", " ").Replace(text)
-		if !strings.Contains(line, a.blames) || slices.ContainsFunc(a.says, func(s string) bool { return !strings.Contains(plain, s) }) {
+		if !marks(a.source, f.Line, a.blames) || slices.ContainsFunc(a.says, func(s string) bool { return !strings.Contains(plain, s) }) {
 			t.Errorf("want check %d to say %q and to blame %q", a.fails, a.says, a.blames)
 		}
 	}

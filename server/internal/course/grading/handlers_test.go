@@ -18,7 +18,7 @@ const handlersPart = "patterns"
 //
 //	// fails: 2         a check that rejects it
 //	// says: TEXT       in the English feedback; may be repeated
-//	// blames: TEXT     on the line that the feedback points at; optional
+//	// blames: TEXT     on the line that the feedback marks; without it, no line may be marked
 type answerFile struct {
 	name, source string
 	fails        int // 0 if it is correct

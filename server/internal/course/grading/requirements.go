@@ -38,13 +38,27 @@ func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, 
 	if err != nil {
 		return nil, err
 	}
-	// The replay only explains, so the grade stands even if it cannot be played.
-	if err := findCaughtBugs(play, results); err != nil && ctx.Err() != nil {
+	// The replays only explain, so the grade stands even if they cannot be played.
+	if err := errors.Join(replayFindings(play, results), findCaughtBugs(play, results)); err != nil && ctx.Err() != nil {
 		return nil, err
 	}
 	blockOnCaughtBug(results)
 	blockPrevented(results)
 	return results, nil
+}
+
+// replayFindings plays the runs that [Result.Trace] returns for the findings of a lock check.
+func replayFindings(play Player, results []Result) error {
+	for i := range results {
+		if r := &results[i]; r.Finding != nil && r.Events == nil {
+			replay, err := Play(play, r.Run)
+			if err != nil {
+				return err
+			}
+			r.replayed = replay.Events
+		}
+	}
+	return nil
 }
 
 func (g *Grader) runChecks(ctx context.Context, play Player, checks []lesson.Check, source string) ([]Result, error) {

@@ -32,7 +32,7 @@ type strategy struct {
 	name, scenario, program string
 	edits                   []string // alternating old and new text
 	want                    string   // the first violated rule and its findings; empty if correct
-	blames                  string   // text on the line that the feedback points at
+	blames                  string   // text on the line that the feedback marks; empty if it marks none
 }
 
 const (
@@ -53,52 +53,52 @@ var strategies = []strategy{
 	{"commit, then delete", "race", "aside", nil, "stale-read fault stale.after-delete", "redis.set"},
 	{"SET NX", "race", "aside", edits("{ PX:", "{ NX: true, PX:"), "stale-read fault stale.after-delete stale.if-absent", "redis.set"},
 	{"double delete", "race", "aside", edits("await redis.del(key);", "await redis.del(key); await sleep(500); await redis.del(key);"), "stale-read fault stale.after-deletes", "redis.set"},
-	{"lease after reading", "race", "lease", edits("  const row = await db.get(key);\n", "", "  const token", "  const row = await db.get(key);\n  const token"), "stale-read fault stale.after-delete stale.late-token", "redis.eval"},
-	{"lease not revoked", "race", "lease", edits("del([key, 'lease'])", "del(key)"), "stale-read fault stale.after-delete stale.kept-token", "redis.eval"},
-	{"never caching", "race", "aside", edits(asideStore, ""), "overload load.uncached", "db.get"},
-	{"no cache at all", "race", "aside", edits("await redis.get(key)", "null", asideStore, ""), "overload load.no-lookup", "db.get"},
+	{"lease after reading", "race", "lease", edits("  const row = await db.get(key);\n", "", "  const token", "  const row = await db.get(key);\n  const token"), "stale-read fault stale.after-delete stale.late-token", ""},
+	{"lease not revoked", "race", "lease", edits("del([key, 'lease'])", "del(key)"), "stale-read fault stale.after-delete stale.kept-token", ""},
+	{"never caching", "race", "aside", edits(asideStore, ""), "overload load.uncached", ""},
+	{"no cache at all", "race", "aside", edits("await redis.get(key)", "null", asideStore, ""), "overload load.no-lookup", ""},
 	{"constant answer", "race", "aside", edits("const hit =", "return 100; const hit ="), "unanswered", ""},
 	{"null answer", "race", "aside", edits("const hit =", "return null; const hit ="), "unanswered", ""},
 	{"whole row", "race", "aside", edits("return row?.value", "return row"), "unanswered wait.whole-row", ""},
 	{"throwing", "race", "aside", edits("const hit =", "throw new Error('busy'); const hit ="), "unanswered", "throw"},
-	{"never answering", "race", "aside", edits("if (hit !== null)", "await new Promise(() => {}); if (hit !== null)"), "unanswered wait.stopped", "redis.get"},
+	{"never answering", "race", "aside", edits("if (hit !== null)", "await new Promise(() => {}); if (hit !== null)"), "unanswered wait.stopped", ""},
 	{"exiting", "stampede", "aside", edits("const ttl", "process.exit(0); const ttl"), "unanswered wait.exited", ""},
-	{"sleeping", "stampede", "locked", edits("sleep(50)", "sleep(900)"), "unanswered wait.locked wait.silent", "'lock'"},
+	{"sleeping", "stampede", "locked", edits("sleep(50)", "sleep(900)"), "unanswered wait.locked wait.silent", ""},
 	{"ignoring writes", "overlap", "aside", edits("await db.set(key, value);", ""), "unanswered", ""},
 	{"commit, then delete", "overlap", "aside", nil, "", ""},
 	{"delete, then commit", "overlap", "aside", edits("    await db.set(key, value);\n", "", "    return;", "    await db.set(key, value);\n    return;"), "stale-read stale.deleted-first", "redis.del"},
 	{"deleting another key", "overlap", "aside", edits("del(key)", "del('row:' + key)"), "stale-read stale.other-key", "redis.del"},
-	{"never deleting", "overlap", "aside", edits("await redis.del(key);", ""), "stale-read stale.untouched", "db.set"},
+	{"never deleting", "overlap", "aside", edits("await redis.del(key);", ""), "stale-read stale.untouched", ""},
 
 	{"versions", "writers", "versioned", nil, "", ""},
 	{"comparing in JavaScript", "writers", "versioned", edits("    await redis.get(key);\n", "", versionStore,
 		"const old = JSON.parse(await redis.get(key));\n  if (!old || old.version < row.version) await redis.set(key, JSON.stringify(row), { EX: 5 });"), "stale-read fault stale.overwrote stale.checked", "redis.set"},
-	{"the time as version", "writers", "versioned", edits("return store(key, row)", "return store(key, { value, version: Date.now() })"), "stale-read fault stale.overwrote clock", "redis.eval"},
-	{"versions", "evicted", "versioned", nil, "stale-read fault fault stale.erased", "redis.eval"},
+	{"the time as version", "writers", "versioned", edits("return store(key, row)", "return store(key, { value, version: Date.now() })"), "stale-read fault stale.overwrote clock", ""},
+	{"versions", "evicted", "versioned", nil, "stale-read fault fault stale.erased", ""},
 	{"versions", "crashed-writer", "versioned", nil, "", ""},
-	{"no TTL", "crashed-writer", "versioned", edits(", 'EX', 5", ""), "stale-read stale.crashed no-ttl", "redis.eval"},
-	{"long TTL", "crashed-writer", "versioned", edits("'EX', 5", "'EX', 60"), "stale-read stale.crashed stale.long-ttl", "redis.eval"},
+	{"no TTL", "crashed-writer", "versioned", edits(", 'EX', 5", ""), "stale-read stale.crashed no-ttl", ""},
+	{"long TTL", "crashed-writer", "versioned", edits("'EX', 5", "'EX', 60"), "stale-read stale.crashed stale.long-ttl", ""},
 	{"renewing on hits", "crashed-writer", "versioned", edits("const hit = await redis.get(key)", "const hit = await redis.getEx(key, { EX: 5 })"), "stale-read stale.crashed stale.renewed", "getEx"},
 
 	{"lock", "stampede", "locked", nil, "", ""},
-	{"no lock", "stampede", "aside", nil, "overload load.stampede", "db.get"},
-	{"one promise per pod", "stampede", "locked", edits(takeLock, "true", "export const handle = ({ key }) => load(key)", "let shared;\nexport const handle = ({ key }) => shared ??= load(key)"), "overload load.per-pod", "db.get"},
-	{"never rereading", "stampede", "locked", edits("    const hit = await redis.get(key);\n    if (hit !== null) return hit;\n", "", "  for (;;)", "  const hit = await redis.get(key);\n  if (hit !== null) return hit;\n  for (;;)", "let value = await redis.get(key)", "let value = null", "sleep(50)", "sleep(250)"), "unanswered wait.in-turn", "db.get"},
-	{"never rereading", "no-deadline", "locked", edits("    const hit = await redis.get(key);\n    if (hit !== null) return hit;\n", "", "  for (;;)", "  const hit = await redis.get(key);\n  if (hit !== null) return hit;\n  for (;;)", "let value = await redis.get(key)", "let value = null", "sleep(50)", "sleep(250)"), "overload load.no-reread", "db.get"},
+	{"no lock", "stampede", "aside", nil, "overload load.stampede", ""},
+	{"one promise per pod", "stampede", "locked", edits(takeLock, "true", "export const handle = ({ key }) => load(key)", "let shared;\nexport const handle = ({ key }) => shared ??= load(key)"), "overload load.per-pod", ""},
+	{"never rereading", "stampede", "locked", edits("    const hit = await redis.get(key);\n    if (hit !== null) return hit;\n", "", "  for (;;)", "  const hit = await redis.get(key);\n  if (hit !== null) return hit;\n  for (;;)", "let value = await redis.get(key)", "let value = null", "sleep(50)", "sleep(250)"), "unanswered wait.in-turn", ""},
+	{"never rereading", "no-deadline", "locked", edits("    const hit = await redis.get(key);\n    if (hit !== null) return hit;\n", "", "  for (;;)", "  const hit = await redis.get(key);\n  if (hit !== null) return hit;\n  for (;;)", "let value = await redis.get(key)", "let value = null", "sleep(50)", "sleep(250)"), "overload load.no-reread", ""},
 	{"short lock", "stampede", "locked", edits("PX: 1000", "PX: 50"), "overload load.lock-expired", "'lock'"},
-	{"null while waiting", "stampede", "locked", edits("await sleep(50)", "return null"), "unanswered wait.gave-up", "'lock'"},
+	{"null while waiting", "stampede", "locked", edits("await sleep(50)", "return null"), "unanswered wait.gave-up", ""},
 	{"lock", "crashed-rebuilder", "locked", nil, "", ""},
 	{"lock without a TTL", "crashed-rebuilder", "locked", edits(", PX: 1000", ""), "unanswered wait.dead no-ttl", "'lock'"},
 	{"long lock", "crashed-rebuilder", "locked", edits("PX: 1000", "PX: 3000"), "unanswered wait.dead wait.long-ttl", "'lock'"},
 
 	{"jitter", "avalanche", "aside", nil, "", ""},
-	{"equal TTLs", "avalanche", "aside", edits(asideTTL, "5000"), "overload load.avalanche load.same-ttl", "redis.set"},
-	{"jitter per process", "avalanche", "aside", edits("const ttl = () => "+asideTTL, "const jitter = Math.floor(Math.random() * 300), ttl = () => 5000 + jitter"), "overload load.avalanche load.process-ttl", "redis.set"},
+	{"equal TTLs", "avalanche", "aside", edits(asideTTL, "5000"), "overload load.avalanche load.same-ttl", ""},
+	{"jitter per process", "avalanche", "aside", edits("const ttl = () => "+asideTTL, "const jitter = Math.floor(Math.random() * 300), ttl = () => 5000 + jitter"), "overload load.avalanche load.process-ttl", ""},
 	{"cached absence", "penetration", "aside", nil, "", ""},
-	{"uncached absence", "penetration", "aside", edits("await redis.set", "if (row) await redis.set"), "overload load.absent", "db.get"},
-	{"absence as a miss", "penetration", "aside", edits("hit !== null", "JSON.parse(hit) !== null"), "overload load.absence-miss", "db.get"},
+	{"uncached absence", "penetration", "aside", edits("await redis.set", "if (row) await redis.set"), "overload load.absent", ""},
+	{"absence as a miss", "penetration", "aside", edits("hit !== null", "JSON.parse(hit) !== null"), "overload load.absence-miss", ""},
 	{"retrying", "contention", "cas", nil, "", ""},
-	{"retrying at once", "crowd", "cas", nil, "overload load.conflicts", "db.set"},
+	{"retrying at once", "crowd", "cas", nil, "overload load.conflicts", ""},
 	{"giving up on a conflict", "contention", "cas", edits(")) return;", ") || true) return;"), "unanswered wait.conflict", "db.set"},
 
 	{"stream", "crash-before", "stream", nil, "", ""},
@@ -106,10 +106,10 @@ var strategies = []strategy{
 	{"stream", "paused-consumer", "stream", nil, "", ""},
 	{"stream", "resent", "stream", nil, "", ""},
 	{"dropping messages", "resent", "stream", edits("await redis.xAdd('orders', '*', { order: value });", ""), "lost-message lost.unsent", ""},
-	{"no consumer", "resent", "stream", edits("if (id !== 'C') consume();", ""), "lost-message lost.unread", "xAdd"},
+	{"no consumer", "resent", "stream", edits("if (id !== 'C') consume();", ""), "lost-message lost.unread", ""},
 	{"group at $", "resent", "stream", edits("'0', { MK", "'$', { MK", "  const reader", "  await sleep(500);\n  const reader"), "lost-message lost.skipped", "xGroupCreate"},
 	{"acknowledging first", "crash-before", "stream", edits(ack, "", "  console.log", ack+"  console.log"), "lost-message lost.acked-first", "xAck"},
-	{"reading only >", "crash-before", "stream", edits(claim, ""), "lost-message lost.taken lost.only-new", "xReadGroup"},
+	{"reading only >", "crash-before", "stream", edits(claim, ""), "lost-message lost.taken lost.only-new", ""},
 	{"marking first", "crash-before", "stream", edits("  console.log", "  if (!await redis.set('done:' + order, 1, { NX: true })) return redis.xAck('orders', 'workers', entry.id);\n  console.log"), "lost-message lost.marked", "'done:'"},
 	{"deleting a consumer", "crash-before", "stream", edits(claim, "await reader.xGroupDelConsumer('orders', 'workers', id === 'A' ? 'B' : 'A');"), "lost-message lost.taken lost.consumer", "DelConsumer"},
 	{"no unique id", "crash-after", "stream", edits(", { unique: order }", ""), "duplicate-effect twice.crashed twice.no-id", "db.insert"},
@@ -121,16 +121,16 @@ var strategies = []strategy{
 	{"sliding log", "burst", "log", nil, "", ""},
 	{"sliding log", "steady", "log", nil, "", ""},
 	{"sliding log", "light", "log", nil, "", ""},
-	{"fixed window", "burst", "counter", nil, "over-limit limit.new-window", "multi"},
-	{"no limiter", "burst", "log", edits(runLimiter, "return true;"), "over-limit limit.local", "db.get"},
+	{"fixed window", "burst", "counter", nil, "over-limit limit.new-window", ""},
+	{"no limiter", "burst", "log", edits(runLimiter, "return true;"), "over-limit limit.local", ""},
 	{"refusing everything", "burst", "log", edits(runLimiter, "return false;"), "under-limit limit.unasked", ""},
-	{"a key per pod", "burst", "log", edits("keys: [key]", "keys: [key + id]"), "over-limit limit.per-pod", "redis.eval"},
+	{"a key per pod", "burst", "log", edits("keys: [key]", "keys: [key + id]"), "over-limit limit.per-pod", ""},
 	{"checking outside", "burst", "log", edits("if redis.call('zcard', KEYS[1]) >= 10 then return 0 end", "", runLimiter, "if (await redis.zCard(key) >= 10) return false;\n  "+runLimiter), "over-limit limit.race", "zCard"},
-	{"timestamps as members", "burst", "log", edits("now, ARGV[1]", "now, now"), "over-limit limit.unrecorded", "redis.eval"},
-	{"client clocks", "steady", "log", edits("t[1] * 1000 + math.floor(t[2] / 1000)", "tonumber(ARGV[2])", "'call' + request]", "'call' + request, String(Date.now())]"), "over-limit clock", "redis.eval"},
-	{"logging refusals", "steady", "log", edits("if redis.call('zcard', KEYS[1]) >= 10 then return 0 end", "", "return 1`", "return redis.call('zcard', KEYS[1]) <= 10`"), "under-limit limit.logged", "redis.eval"},
+	{"timestamps as members", "burst", "log", edits("now, ARGV[1]", "now, now"), "over-limit limit.unrecorded", ""},
+	{"client clocks", "steady", "log", edits("t[1] * 1000 + math.floor(t[2] / 1000)", "tonumber(ARGV[2])", "'call' + request]", "'call' + request, String(Date.now())]"), "over-limit clock", ""},
+	{"logging refusals", "steady", "log", edits("if redis.call('zcard', KEYS[1]) >= 10 then return 0 end", "", "return 1`", "return redis.call('zcard', KEYS[1]) <= 10`"), "under-limit limit.logged", ""},
 	{"atomic counter", "light", "counter", nil, "", ""},
-	{"EXPIRE every time", "light", "counter", edits(", 'NX'", ""), "under-limit limit.renewed", "multi"},
+	{"EXPIRE every time", "light", "counter", edits(", 'NX'", ""), "under-limit limit.renewed", ""},
 	{"INCR, then EXPIRE", "light", "counter", edits(countCall, "const count = await redis.incr(key);\n  if (count === 1) await redis.expire(key, 1);"), "under-limit limit.no-expire no-ttl", "incr"},
 }
 
@@ -178,7 +178,7 @@ func TestTraffic(t *testing.T) {
 		checkTrafficWording(t, name, phrases, events)
 		if f := feedback.Explain(phrases["en"], ok, result); f != nil {
 			line := strings.Split(source, "\n")[max(f.Line, 1)-1]
-			if f.Actual != v.Headline || !strings.HasPrefix(v.Why, f.Cause) || !strings.Contains(line, s.blames) {
+			if f.Actual != v.Headline || !strings.HasPrefix(v.Why, f.Cause) || !marks(source, f.Line, s.blames) {
 				t.Errorf("%s: feedback %+v blames %q, want %q and the verdict's words", name, f, line, s.blames)
 			}
 			answer := tutor.Explain(phrases["en"], &tutor.Context{Run: &result.Run, Events: events, Selected: events[v.Seq]})

@@ -11,9 +11,10 @@ import (
 
 // addBug names a caught error, if there is one. It is the cause, and takes the line, unless it came
 // after the failure. If untimed is set, f.At is only where the replay opens, and the failure may be later.
-func (f *Feedback) addBug(c phrase.Catalog, bug *grading.CaughtBug, untimed bool) {
+// It reports whether f.Line is then the line that threw.
+func (f *Feedback) addBug(c phrase.Catalog, bug *grading.CaughtBug, untimed bool) bool {
 	if bug == nil {
-		return
+		return false
 	}
 	message := strings.TrimSuffix(bug.Message, ".")
 	threw := c.Say("grading.caught", "line", strconv.Itoa(bug.Line), "error", message)
@@ -27,4 +28,5 @@ func (f *Feedback) addBug(c phrase.Catalog, bug *grading.CaughtBug, untimed bool
 	default:
 		f.Cause = verdict.Join(c, f.Cause, threw)
 	}
+	return f.Line == bug.Line
 }

@@ -8,6 +8,7 @@ import (
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/course/modulecall"
 	"lockstep/server/lesson"
+	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/verdict"
@@ -66,7 +67,7 @@ func explainCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *
 	if bug == nil { // or else the code that threw may already follow the advice
 		feedback.Cause = verdict.Join(c, feedback.Cause, f.Fix.In(c))
 	}
-	if f.File == trace.ProgramFile && findingHasLine(f) {
+	if f.File == trace.ProgramFile {
 		feedback.Line = f.Line
 	}
 	headline, expected := f.Headline.In(c), c.Say("grading.ttl", "ttl", words.Span(c, check.TTL))
@@ -78,7 +79,10 @@ func explainCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *
 		feedback.Actual, expected = result.Unverified.Reason.In(c), c.Say("feedback.works")
 	}
 	feedback.Expected = c.Say("editor.expected", "goal", expected)
-	feedback.addBug(c, bug, true)
+	threw, events := feedback.addBug(c, bug, true), because.Pointers(result.Trace())
+	if !threw && !isMistake(lockKind(f, events), feedback.Line, events) {
+		feedback.Line = 0
+	}
 	return feedback
 }
 

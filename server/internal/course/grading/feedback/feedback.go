@@ -67,17 +67,17 @@ func Explain(c phrase.Catalog, g *goal.Goal, result grading.Result) *Feedback {
 		Expected: c.Say("editor.expected", "goal", f.expected),
 		Actual:   f.actual,
 		Cause:    f.cause,
+		Line:     x.review.Line(cmp.Or(f.blamed, f.event)),
 		At:       f.event.T,
 	}
-	line := x.review.Line(cmp.Or(f.blamed, f.event))
-	if mistakeHasLine(f.mistake) {
-		feedback.Line = line
-	}
-	feedback.addBug(c, result.CaughtBug(), f.event.Kind == trace.Hold) // the client did not use its lock
+	threw := feedback.addBug(c, result.CaughtBug(), f.event.Kind == trace.Hold) // the client did not use its lock
 	if result.Injected != nil {
 		feedback.Cause = verdict.Join(c, result.Injected.Describe(c), feedback.Cause)
 	}
-	feedback.Cause = verdict.Join(c, feedback.Cause, x.note(cmp.Or(feedback.Line, line)))
+	feedback.Cause = verdict.Join(c, feedback.Cause, x.note(feedback.Line))
+	if !threw && !isMistake(f.kind, feedback.Line, x.events) {
+		feedback.Line = 0
+	}
 	return feedback
 }
 
@@ -95,7 +95,7 @@ type finding struct {
 	actual   string // a sentence
 	event    *trace.Event
 	cause    string       // empty if the trace shows none
-	mistake  string       // the kind of the [because.Mistake] behind the cause, if any
+	kind     string       // decides whether its line is marked; see [isMistake]
 	blamed   *trace.Event // the event whose line needs to change; nil means the finding's own event
 }
 
@@ -187,7 +187,7 @@ func (x *explainer) ranForever(failure *trace.Event) bool {
 }
 
 func (x *explainer) failure(e *trace.Event) finding {
-	f := finding{expected: x.say("no-error"), actual: narrate.Failure(x.c, e), event: e}
+	f := finding{expected: x.say("no-error"), actual: narrate.Failure(x.c, e), event: e, kind: e.What}
 	// The advice is about the first failure, and a note is more specific.
 	if e == because.FirstFailure(x.events) && (e.What != trace.FailException || x.note(e.Line) == "") {
 		f.cause = verdict.Advice(x.c, x.events)
@@ -218,7 +218,7 @@ func (x *explainer) unfinished() finding {
 
 func (x *explainer) describe(s because.Symptom) finding {
 	actual, cause := verdict.ExplainSymptom(x.c, x.review, s)
-	return finding{actual: actual, event: s.Event, cause: cause, mistake: s.Mistake.Kind, blamed: s.Mistake.Blamed}
+	return finding{actual: actual, event: s.Event, cause: cause, kind: s.Mistake.Kind, blamed: s.Mistake.Blamed}
 }
 
 func (x *explainer) end() *trace.Event { return x.events[len(x.events)-1] }

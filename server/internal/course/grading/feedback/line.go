@@ -1,29 +1,95 @@
 package feedback
 
 import (
+	"slices"
+
+	"lockstep/internal/analysis/history"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/sim/because"
+	"lockstep/sim/trace"
 )
 
-// A grade marks a line only if that line is the mistake. A wrong quorum, or a missing validity check,
-// drift allowance, cleanup or release, is a decision that follows a correct command, and a trace has
-// only the lines of commands.
+// A grade marks a line only if that line is the mistake. A trace has only the lines of calls, and many
+// mistakes are elsewhere: in a constant, a condition, or a step that is missing. A kind of failure
+// therefore marks nothing until it is listed here. List it only if most of its marks are right in the
+// wrong answers that the tests of package grading record.
+//
+// A kind is that of a [because.Mistake], a [because.Finding] or a Failure event, the name of a
+// [lockcheck.Finding], or one of these.
+const (
+	kindStillCached   = "still-cached"
+	kindRepeatedWrite = "repeat.write"
+	kindUnlockedRetry = "token.unlocked"
+)
 
-// mistakeHasLine reports whether a grade marks a line for a kind of [because.Mistake].
-func mistakeHasLine(kind string) bool {
-	switch kind {
-	case because.MistakeMinority, because.MistakeUnusedQuorum, because.MistakeExpiredBefore, because.MistakeNodeRate,
-		because.MistakeNoCleanup, because.MistakeUnreleased:
-		return false
-	}
-	return true
+// wrongCalls are the kinds whose mistake is how or when a line makes its call.
+var wrongCalls = []string{
+	trace.FailException, because.MistakeRedisError, "fail-closed.error",
+	because.MistakeUnawaited, because.FindUnawaited, "mutual-exclusion.unawaited",
+	because.MistakeExpiredBefore, kindRepeatedWrite, kindUnlockedRetry,
+	because.MistakeTokenMissing, because.MistakeTokenLocal, because.MistakeTokenLate, "token.before-lock",
+	because.StaleJoined, because.WaitConflict, because.TwiceNoID, because.TwiceOtherID,
 }
 
-// findingHasLine reports whether a grade marks the line of a finding.
-func findingHasLine(f *lockcheck.Finding) bool {
-	switch f.ID {
-	case lockcheck.MajorityQuorum, lockcheck.ValidityCheck, lockcheck.FailedAttemptCleanup:
-		return false
+// wrongCommands are the kinds whose mistake is what a command does. If a script does it, the
+// line that runs the script is correct.
+var wrongCommands = []string{
+	// Locks
+	because.MistakeOverwritten, because.MistakeOverwriteRace, "mutual-exclusion.overwritten",
+	because.MistakeDeleted, "mutual-exclusion.deleted",
+	because.MistakeCrashedNoTTL, "crash-recovery.no-ttl", "crash-recovery.window", "stated-ttl.none",
+	because.MistakeCrashedTTL, "stated-ttl.wrong",
+	because.MistakeReleaseBlind, because.MistakeReleaseNotHeld, "owner-only-release.blind", "owner-only-release.never-held",
+	because.MistakeReleaseRace, "owner-only-release.race",
+	because.MistakeReleasedEarly, "release-after-work.ineffective",
+	because.MistakeForeignRenewal, "owner-only-renewal.blind", "owner-only-renewal.race",
+	"attempt-renews", "owner-only-renewal.never-held", "crash-recovery.kept-alive",
+	because.MistakeTokenCounter, "fencing-order.late", "fencing-order.same",
+
+	// Caches and limiters
+	because.FindNoTTL, because.StaleRenewed, because.LoadExpired, because.LoadDeleted, kindStillCached,
+	because.StaleAfterDelete, because.StaleAfterDeletes, because.StaleOverwrote, because.StaleIfAbsent, because.StaleChecked,
+	because.StaleDeletedFirst, because.StaleOtherKey, because.StaleLeaseLast, because.StaleUnwatched,
+	because.LoadLockExpired, because.WaitLongTTL, because.LimitRace,
+
+	// Queues
+	because.LostNoSubscriber, because.LostSkipped, because.LostTrimmed, because.LostAckedFirst,
+	because.LostMarked, because.LostConsumer, because.LostBlocked,
+}
+
+// isMistake reports whether the line at which a run shows a kind of failure is the one to change.
+func isMistake(kind string, line int, events []*trace.Event) bool {
+	if len(events) == 0 || !slices.Contains(wrongCommands, kind) {
+		return slices.Contains(wrongCalls, kind)
 	}
-	return !f.SaysNeverReleased()
+	review := because.NewReview(events)
+	return !slices.ContainsFunc(events, func(e *trace.Event) bool {
+		return e.Kind == trace.Send && history.IsScript(e.Cmd) && review.Line(e) == line
+	})
+}
+
+// lockKind returns the kind of a lock check's finding. It has no name if the program fails on its own.
+func lockKind(f *lockcheck.Finding, events []*trace.Event) string {
+	if failure := because.FirstFailure(events); f.Name() == "" && failure != nil && failure.Line == f.Line {
+		return failure.What
+	}
+	return f.Name()
+}
+
+// trafficKind returns the kind of a diagnosis's last finding, which is the most specific. It returns
+// "" if that finding is not about the blamed line.
+func trafficKind(d *because.Diagnosis) string {
+	if len(d.Findings) == 0 {
+		if d.Violation.Why == trace.AnswerThrew {
+			return trace.FailException
+		}
+		return ""
+	}
+	last := d.Findings[len(d.Findings)-1]
+	for _, e := range []*trace.Event{last.Event, last.Other} {
+		if e != nil && d.Source(e) == d.Blamed() {
+			return last.Kind
+		}
+	}
+	return ""
 }

@@ -58,7 +58,8 @@ func (x *explainer) rejection(e *trace.Event) finding {
 		})
 		if next != nil && next.Kind != trace.Hold {
 			f := x.describe(because.Symptom{Kind: because.SymptomRejected, Who: e.Who, Subject: e, Event: e})
-			f.cause, f.blamed = x.say("token.unlocked", "who", rival.Who, "owner", e.Who), next
+			f.kind = kindUnlockedRetry
+			f.cause, f.blamed = x.say(f.kind, "who", rival.Who, "owner", e.Who), next
 			return f
 		}
 	}
@@ -67,10 +68,10 @@ func (x *explainer) rejection(e *trace.Event) finding {
 
 // repeat explains that a client went on after its only job was done.
 func (x *explainer) repeat(r *grading.Repeat) finding {
-	key := "repeat.write"
+	kind := kindRepeatedWrite
 	if r.Done.Kind == trace.Read {
-		key = "repeat.paid"
+		kind = "repeat.paid"
 	}
-	actual := x.say(key, "who", r.Done.Who, "resource", r.Done.Resource, "t", words.RoundedTime(x.c, r.Done.T))
-	return finding{expected: x.say("one-job"), actual: actual, cause: x.say("repeat.fix"), event: r.Again}
+	actual := x.say(kind, "who", r.Done.Who, "resource", r.Done.Resource, "t", words.RoundedTime(x.c, r.Done.T))
+	return finding{expected: x.say("one-job"), actual: actual, cause: x.say("repeat.fix"), event: r.Again, kind: kind}
 }

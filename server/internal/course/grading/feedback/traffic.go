@@ -27,7 +27,7 @@ func (x *explainer) trafficMiss(m goal.Miss) (finding, bool) {
 		if m.Event != nil {
 			f.event = m.Event
 		} else if m.Kind == "queries" {
-			f.cause, f.blamed = x.stillCached()
+			f.kind, f.cause, f.blamed = x.stillCached()
 		}
 		return f, true
 	case m.Kind == "violated" && m.Not:
@@ -43,32 +43,32 @@ func (x *explainer) trafficMiss(m goal.Miss) (finding, bool) {
 
 func (x *explainer) trafficViolation(v *trace.Event) finding {
 	e := verdict.ExplainViolation(x.c, x.events, v)
-	return finding{actual: e.What, event: v, cause: e.Cause, blamed: e.Blamed()}
+	return finding{actual: e.What, event: v, cause: e.Cause, kind: trafficKind(e.Diagnosis), blamed: e.Blamed()}
 }
 
 // stillCached explains too few queries by the key that spared the last read its query, and returns the
-// command that stored it. Without such a key, it returns the read's answer. It returns "" and nil if
+// command that stored it. Without such a key, it returns the read's answer. It returns zero values if
 // neither explains them.
-func (x *explainer) stillCached() (string, *trace.Event) {
+func (x *explainer) stillCached() (kind, cause string, blamed *trace.Event) {
 	h := history.Read(x.events)
 	if len(h.Requests) == 0 {
-		return "", nil
+		return "", "", nil
 	}
 	last := h.Requests[len(h.Requests)-1]
 	i := slices.IndexFunc(last.Effects, func(u *history.Effect) bool { return u.Exists() && !u.Stored() && u.Setter != nil })
 	if last.Arrival.Op != trace.OpRead || len(last.Queries) > 0 {
-		return "", nil
+		return "", "", nil
 	}
 	if i < 0 {
 		if last.Answer == nil || !last.Answer.OK || len(h.Queries) == 0 {
-			return "", nil
+			return "", "", nil
 		}
 		loaded := h.Queries[len(h.Queries)-1].Result
 		if loaded == nil || loaded.T >= last.Arrival.T { // the read may have shared that query
-			return "", nil
+			return "", "", nil
 		}
-		return x.say("not-reloaded", "who", last.Answer.Who, "t", words.RoundedTime(x.c, last.Answer.T)), last.Answer
+		return "", x.say("not-reloaded", "who", last.Answer.Who, "t", words.RoundedTime(x.c, last.Answer.T)), last.Answer
 	}
 	hit := last.Effects[i]
-	return x.say("still-cached", "key", narrate.Value(hit.After.Name), "t", words.RoundedTime(x.c, hit.T)), hit.Setter.Event
+	return kindStillCached, x.say(kindStillCached, "key", narrate.Value(hit.After.Name), "t", words.RoundedTime(x.c, hit.T)), hit.Setter.Event
 }

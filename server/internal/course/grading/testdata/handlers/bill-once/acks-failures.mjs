@@ -1,7 +1,6 @@
 // fails: 11
 // says: acknowledged it
 // says: no db.insert applied
-// blames: xAck
 // Acknowledges in `finally`, even if the insert failed.
 import { createClient } from "redis";
 import { db, id } from "lockstep";

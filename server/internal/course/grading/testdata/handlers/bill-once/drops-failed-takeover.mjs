@@ -1,6 +1,5 @@
 // fails: 12
 // says: no db.insert applied
-// blames: xAck
 import { db, id } from "lockstep";
 import { createClient } from "redis";
 

@@ -1,6 +1,5 @@
 // fails: 13
 // says: including a duplicate
-// blames: db.insert
 import { db, id } from "lockstep";
 import { createClient } from "redis";
 

@@ -1,5 +1,6 @@
 // fails: 4
 // says: took effect twice
+// blames: db.insert
 import { db, id } from "lockstep";
 import { createClient } from "redis";
 

@@ -1,6 +1,5 @@
 // fails: 2
 // says: crashed at
-// blames: xReadGroup
 import { db, id } from "lockstep";
 import { createClient } from "redis";
 

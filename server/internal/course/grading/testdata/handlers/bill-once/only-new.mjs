@@ -1,6 +1,5 @@
 // fails: 2
 // says: reading with > returns only new entries
-// blames: xReadGroup
 import { db, id } from "lockstep";
 import { createClient } from "redis";
 

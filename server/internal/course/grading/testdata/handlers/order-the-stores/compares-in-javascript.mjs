@@ -1,5 +1,6 @@
 // fails: 3
 // says: separate commands
+// blames: redis.multi
 import { createClient } from "redis";
 import { db } from "lockstep";
 

@@ -1,6 +1,5 @@
 // fails: 6
 // says: has no TTL
-// blames: redis.eval
 // Sets the TTL in a second command.
 import { createClient } from "redis";
 import { db } from "lockstep";

@@ -1,5 +1,6 @@
 // fails: 5
 // says: replaced the newer 99
+// blames: redis.multi
 import { createClient } from "redis";
 import { db } from "lockstep";
 

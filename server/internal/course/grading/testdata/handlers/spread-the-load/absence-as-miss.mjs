@@ -1,6 +1,5 @@
 // fails: 2
 // says: treated it as a miss
-// blames: db.get
 import { db } from "lockstep";
 import { createClient } from "redis";
 

@@ -1,6 +1,5 @@
 // fails: 1
 // says: same TTL
-// blames: redis.set
 import { db } from "lockstep";
 import { createClient } from "redis";
 

@@ -1,6 +1,5 @@
 // fails: 1
 // says: process
-// blames: redis.set
 import { db } from "lockstep";
 import { createClient } from "redis";
 

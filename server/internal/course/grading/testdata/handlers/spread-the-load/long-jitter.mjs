@@ -1,6 +1,5 @@
 // fails: 3
 // says: may be stale for only 20 s
-// blames: redis.set
 import { db } from "lockstep";
 import { createClient } from "redis";
 

@@ -1,6 +1,5 @@
 // fails: 1
 // says: was not cached
-// blames: db.get
 import { db } from "lockstep";
 import { createClient } from "redis";
 

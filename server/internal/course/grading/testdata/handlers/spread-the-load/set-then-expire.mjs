@@ -1,5 +1,6 @@
 // fails: 6
 // says: stale
+// blames: redis.set
 import { db } from "lockstep";
 import { createClient } from "redis";
 

@@ -1,6 +1,5 @@
 // fails: 2
 // says: its absence was not cached
-// blames: db.get
 import { db } from "lockstep";
 import { createClient } from "redis";
 

@@ -1,5 +1,6 @@
 // fails: 5
 // says: before its commit
+// blames: redis.del
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { db } from "lockstep";

@@ -1,5 +1,6 @@
 // fails: 4
 // says: shared the result
+// blames: db.get
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { db } from "lockstep";

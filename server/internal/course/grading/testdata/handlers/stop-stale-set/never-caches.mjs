@@ -1,6 +1,5 @@
 // fails: 7
 // says: without looking in Redis
-// blames: db.get
 import { db } from "lockstep";
 
 export async function handle({ op, key, value }) {

@@ -1,5 +1,6 @@
 // fails: 3
 // says: stale value
+// blames: redis.set
 import Redis from "ioredis";
 import { db } from "lockstep";
 

@@ -1,5 +1,6 @@
 // fails: 6
 // says: replaced the newer 98
+// blames: redis.set
 import { createClient } from "redis";
 import { db } from "lockstep";
 

@@ -1,5 +1,6 @@
 // fails: 9
 // says: each expiry costs another query
+// blames: redis.set
 import { createClient } from "redis";
 import { db, id, sleep } from "lockstep";
 

@@ -1,6 +1,5 @@
 // fails: 8
 // says: was not loaded again
-// blames: inflight.get
 import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";

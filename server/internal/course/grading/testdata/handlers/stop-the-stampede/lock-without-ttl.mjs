@@ -1,6 +1,7 @@
 // fails: 2
 // says: was never answered
 // says: has no TTL
+// blames: redis.set
 import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";

@@ -1,6 +1,5 @@
 // fails: 2
 // says: Try the lock again
-// blames: NX: true
 import { createClient } from "redis";
 import { db, id, sleep } from "lockstep";
 

@@ -1,7 +1,6 @@
 // fails: 1
 // says: 21 queries
 // says: This is a cache stampede
-// blames: db.get
 import { db } from "lockstep";
 import { createClient } from "redis";
 

@@ -1,6 +1,5 @@
 // fails: 3
 // says: Read the cache again after acquiring
-// blames: db.get
 import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";

@@ -1,6 +1,7 @@
 // fails: 8
 // says: was still cached
 // says: quer
+// blames: redis.set
 import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";

@@ -1,5 +1,6 @@
 // fails: 7
 // says: Request 5 failed
+// blames: db.get
 // Keeps each promise, or its error, forever.
 import { createClient } from "redis";
 import { db, id, sleep } from "lockstep";

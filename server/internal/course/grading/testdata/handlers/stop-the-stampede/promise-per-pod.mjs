@@ -1,7 +1,6 @@
 // fails: 1
 // says: 4 queries
 // says: did not coordinate
-// blames: db.get
 import { db } from "lockstep";
 import { createClient } from "redis";
 

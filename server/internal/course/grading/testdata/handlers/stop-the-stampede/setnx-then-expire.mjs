@@ -1,5 +1,6 @@
 // fails: 6
 // says: never answered
+// blames: redis.setNX
 import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";

@@ -1,5 +1,6 @@
 // fails: 2
 // says: Check and update in one script
+// blames: redis.zCard
 
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";

@@ -1,6 +1,5 @@
 // fails: 5
 // says: clock
-// blames: redis.eval
 
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";

@@ -1,5 +1,6 @@
 // fails: 6
 // says: admitted
+// blames: redis.incr
 import Redis from "ioredis";
 import { db } from "lockstep";
 

@@ -1,6 +1,5 @@
 // fails: 4
 // says: also adds refused calls
-// blames: redis.eval
 
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";

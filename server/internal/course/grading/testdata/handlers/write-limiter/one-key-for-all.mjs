@@ -1,6 +1,5 @@
 // fails: 3
 // says: shared one quota
-// blames: redis.eval
 
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";

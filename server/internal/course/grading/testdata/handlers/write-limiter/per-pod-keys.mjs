@@ -1,6 +1,5 @@
 // fails: 1
 // says: a separate key for each client
-// blames: redis.eval
 
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";

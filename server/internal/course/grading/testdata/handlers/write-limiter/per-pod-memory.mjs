@@ -1,6 +1,5 @@
 // fails: 1
 // says: without a count from Redis
-// blames: db.get
 
 import { db } from "lockstep";
 

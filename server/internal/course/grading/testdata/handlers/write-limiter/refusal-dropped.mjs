@@ -1,6 +1,5 @@
 // fails: 1
 // says: refused the call
-// blames: db.get
 // Admit at most 10 calls per user in any second. `key` is the user.
 
 import { randomUUID } from "node:crypto";

@@ -1,6 +1,5 @@
 // fails: 2
 // says: each call needs a unique one
-// blames: redis.eval
 
 import { createClient } from "redis";
 import { db } from "lockstep";
