@@ -120,6 +120,26 @@ func TestExerciseInARoom(t *testing.T) {
 	viewer.wait(`document.querySelectorAll("#` + question + ` input")[1].checked`)
 }
 
+func TestProjectorOpensOnTheWholeChartAndNoCorrectLine(t *testing.T) {
+	t.Parallel()
+	c := openRoom(t, serve(t), "en/lesson/rate-limiting")
+	viewer, projector := c.join(t, "en", desktop), editorPage{blankTab(t, desktop)}
+	projector.navigate(c.frontend.address + "en/room/" + c.code + "/screen")
+	assignTask(c.presenter.tab, "rate-limiting/write-limiter")
+	checkInRoom(viewer.tab, `page.getElementById("program").dataset.solution.replace("now, ARGV[1]", "now, now")`)
+	viewer.clickRoomButton("task-offer")
+	c.presenter.clickRoomButton("task-show")
+	projector.waitForText(".room-grade", "up to 30 calls")
+	projector.waitForText("#stage .scene", "30 admitted")
+	const hasBar = `[...document.querySelectorAll(".lines .now")].some((line) => getComputedStyle(line).backgroundColor !== "rgba(0, 0, 0, 0)")`
+	if projector.exists(".lines .faulty") || eval[bool](projector.tab, hasBar) {
+		t.Error("a correct line is marked")
+	}
+
+	editorPage{c.presenter.tab}.activate("#stage [data-do=back]")
+	projector.wait(`!document.querySelector(".lines[data-held]") && !document.querySelector("#stage .scene").textContent.includes("30 admitted")`)
+}
+
 func TestProjectorShowsTheLearnersMistake(t *testing.T) {
 	t.Parallel()
 	c := openRoom(t, serve(t), "en/lesson/releasing-safely")

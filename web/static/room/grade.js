@@ -2,7 +2,7 @@
 // blame a fault that the check injected, and it opens the code at the lines that matter.
 import { all, create, find } from "../../lib/dom.js";
 import { explain, showBlame } from "../../lib/explanation.js";
-import { isAdvancing, stateOf, watchState } from "../../lib/figure.js";
+import { hasState, isAdvancing, stateOf, watchState } from "../../lib/figure.js";
 import { render, role, say, stage } from "./dom.js";
 import { inExtraScene, inRoomScene, onScene } from "./scene.js";
 import { state } from "./state.js";
@@ -59,11 +59,21 @@ function drawCode(grade) {
   const { first = 0, last = 0 } = faulty ? { first: faulty, last: faulty } : grade?.changed ?? {};
   const lines = all("li", list);
   lines.forEach((line, i) => line.classList.toggle("faulty", i + 1 === faulty));
-  const wanted = shown?.played ? [] : lines.filter((_, i) => first <= i + 1 && i + 1 <= last);
-  const held = list.toggleAttribute("data-held", wanted.length > 0); // the viewer then does not follow the running line
+  const wanted = lines.filter((_, i) => first <= i + 1 && i + 1 <= last);
+  const held = list.toggleAttribute("data-held", Boolean(grade) && !shown?.played); // the viewer then does not follow the running line
   const key = held ? [first, last, list.clientWidth, list.clientHeight].join() : "";
-  if (held && key !== scrolledFor) scrollToLines(list, wanted);
+  if (held && wanted.length > 0 && key !== scrolledFor) scrollToLines(list, wanted);
   scrolledFor = key;
+}
+
+let chartIsWhole = false;
+
+/** @param {boolean} whole Whether the chart goes on past the playhead, as the grade's figures do. */
+function drawChart(whole) {
+  if (whole === chartIsWhole) return;
+  if (whole) stateOf(stage).lanes = "whole";
+  else delete stateOf(stage).lanes;
+  chartIsWhole = whole;
 }
 
 function draw() {
@@ -71,6 +81,7 @@ function draw() {
   const isBranch = grade && (stateOf(stage).shown ?? grade.link) !== grade.link; // the check did not play that fault
   if (!shown || grade === null || isBranch) {
     if (card.isConnected) drawCode(undefined);
+    drawChart(false);
     showBlame(stage, undefined);
     card.remove();
     return;
@@ -81,6 +92,7 @@ function draw() {
   card.toggleAttribute("data-played", shown.played);
   render(text, grade ?? null, () => (grade ? describe(grade) : [new Text(say("room.task.grading"))]));
   drawCode(grade);
+  drawChart(Boolean(grade) && !shown.played && hasState(stage, "charted"));
   showBlame(stage, grade?.reply.checks?.[0]);
 }
 
@@ -106,5 +118,5 @@ export function showGrade(exercise) {
 }
 
 onScene(() => { scrolledFor = ""; });
-watchState(stage, ["shown", "mode"], draw);
+watchState(stage, ["shown", "mode", "charted"], draw);
 new ResizeObserver(() => requestAnimationFrame(draw)).observe(find(".code-panel", stage) ?? stage);
