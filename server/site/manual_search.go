@@ -13,6 +13,7 @@ type manualSearch struct {
 	Query   string
 	TooLong bool // Query is only its beginning, and has not been searched for
 	Hits    []manual.Hit
+	Partial []manual.Hit // these lack some of the words
 }
 
 // MaxQuery returns the length of the longest query, in characters.
@@ -24,7 +25,7 @@ func (m *manualPages) serveSearch(w http.ResponseWriter, loaded *loadedManual, q
 	if utf8.RuneCountInString(search.Query) > manual.MaxQuery {
 		search.Query, search.TooLong, status = string([]rune(search.Query)[:manual.MaxQuery]), true, http.StatusBadRequest
 	} else {
-		search.Hits = manual.Search(loaded.sections, search.Query)
+		search.Hits, search.Partial = manual.Search(loaded.sections, search.Query)
 	}
 	data := m.view(loaded, manual.Page{Title: "Search the manual"})
 	data.Search, data.Canonical = search, ""

@@ -16,8 +16,9 @@ func TestManualSearch(t *testing.T) {
 		status      int
 	}{
 		{"trusted-proxy", `<ul class="manual-hits">` + "\n" + `<li><a href="./hosting#reverse-proxies">Reverse proxies</a>`, http.StatusOK},
+		{"proxy zzzz", "part of “proxy zzzz”:</p>\n<ul", http.StatusOK},
 		{"  ", "Lockstep manual</h1>", http.StatusOK},
-		{`"><script>x`, "every word of “&#34;&gt;&lt;script&gt;x”", http.StatusOK},
+		{`"><script>x`, "part of “&#34;&gt;&lt;script&gt;x”", http.StatusOK},
 		{"no\xffword", "“no\uFFFDword”", http.StatusOK},
 		{strings.Repeat("锁", manual.MaxQuery), "lockstep COMMAND --help", http.StatusOK},
 		{strings.Repeat("锁", manual.MaxQuery+1), "at most 100 characters", http.StatusBadRequest},

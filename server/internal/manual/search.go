@@ -4,14 +4,19 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
+	"github.com/kljensen/snowball/english"
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
 )
 
 // MaxQuery is the length of the longest query, in characters.
 const MaxQuery = 100
+
+// maxPartialHits limits the sections that have only some words of a query.
+const maxPartialHits = 20
 
 // A long line is cut to maxExcerpt characters, of which excerptLead precede the match.
 const maxExcerpt, excerptLead = 200, 60
@@ -74,24 +79,57 @@ func textOf(parent *html.Node) string {
 	return b.String()
 }
 
-// Search returns the sections that contain every word of the query, ignoring case. Those with
-// the most words in their heading come first, and then those with the most in one line of prose,
-// because an example uses a setting without explaining it.
-func Search(sections []Section, query string) []Hit {
-	words := strings.Fields(strings.ToLower(query))
-	var hits []Hit
+// Search returns the sections that have every word of the query, and then the best of those that
+// have some. In each group, those with the most words in their heading come first, and then those
+// with the most in one line of prose, because an example uses a setting without explaining it.
+func Search(sections []Section, query string) (complete, partial []Hit) {
+	words := queryWords(query)
 	for _, s := range sections {
 		lines := slices.Concat(s.prose, s.code)
-		if len(words) == 0 || countWords(s.Heading+"\n"+strings.Join(lines, "\n"), words) < len(words) {
+		found := countWords(s.Heading+"\n"+strings.Join(lines, "\n"), words)
+		if found == 0 {
 			continue
 		}
-		hits = append(hits, Hit{
+		hit := Hit{
 			Section: s, Excerpt: excerpt(bestLine(lines, words), words),
 			inHeading: countWords(s.Heading, words), inProse: countWords(bestLine(s.prose, words), words),
-		})
+		}
+		if found == len(words) {
+			complete = append(complete, hit)
+		} else {
+			partial = append(partial, hit)
+		}
 	}
-	slices.SortStableFunc(hits, func(a, b Hit) int { return cmp.Or(b.inHeading-a.inHeading, b.inProse-a.inProse) })
-	return hits
+	for _, hits := range [][]Hit{complete, partial} {
+		slices.SortStableFunc(hits, func(a, b Hit) int { return cmp.Or(b.inHeading-a.inHeading, b.inProse-a.inProse) })
+	}
+	return complete, partial[:min(len(partial), maxPartialHits)]
+}
+
+// queryWords splits a query into lower-case words, keeping flags and variables whole. It drops stop
+// words unless there are no others, because some keys, such as "when", are stop words.
+func queryWords(query string) []string {
+	words := strings.FieldsFunc(strings.ToLower(query), func(r rune) bool { return !isAlphanumeric(r) && r != '-' && r != '_' })
+	if telling := slices.DeleteFunc(slices.Clone(words), english.IsStopWord); len(telling) > 0 {
+		return telling
+	}
+	return words
+}
+
+func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+
+// indexWord returns the offset of the first word of text that starts with prefix, or -1.
+func indexWord(text, prefix string) int {
+	for at := 0; ; at++ {
+		i := strings.Index(text[at:], prefix)
+		if i < 0 {
+			return -1
+		}
+		at += i
+		if before, _ := utf8.DecodeLastRuneInString(text[:at]); !isAlphanumeric(before) {
+			return at
+		}
+	}
 }
 
 // bestLine returns the first of the lines with the most words, or "" if there are no lines.
@@ -102,11 +140,11 @@ func bestLine(lines, words []string) string {
 	return slices.MaxFunc(lines, func(a, b string) int { return countWords(a, words) - countWords(b, words) })
 }
 
-// countWords returns how many of the lower-case words occur in text.
+// countWords returns how many of the lower-case words start a word of text.
 func countWords(text string, words []string) (n int) {
 	text = strings.ToLower(text)
 	for _, word := range words {
-		if strings.Contains(text, word) {
+		if indexWord(text, word) >= 0 {
 			n++
 		}
 	}
@@ -115,10 +153,10 @@ func countWords(text string, words []string) (n int) {
 
 // excerpt shortens a line to the part around the first of the words that it contains.
 func excerpt(line string, words []string) string {
-	runes, start := []rune(line), 0
+	runes, lower, start := []rune(line), strings.ToLower(line), 0
 	for _, word := range words {
-		if before, _, found := strings.Cut(strings.ToLower(line), word); found {
-			start = max(0, min(utf8.RuneCountInString(before)-excerptLead, len(runes)-maxExcerpt))
+		if at := indexWord(lower, word); at >= 0 {
+			start = max(0, min(utf8.RuneCountInString(lower[:at])-excerptLead, len(runes)-maxExcerpt))
 			break
 		}
 	}
