@@ -63,6 +63,23 @@ func TestTheKeyOpensSearchOrAsk(t *testing.T) {
 	b.waitPanel("Search")
 }
 
+func TestSearchOpensTallOnAPhone(t *testing.T) {
+	t.Parallel()
+	b := open(t, serve(t).address+"en/lesson/the-watchdog", screen{width: 375, height: 553})
+	const sheetTop = `document.querySelector(".ask-panel").getBoundingClientRect().top`
+	b.clickOn("#ask-open")
+	b.submitQuestion("fencing")
+	b.wait(`document.querySelector(".ask-hits li")?.getBoundingClientRect().bottom <= innerHeight`)
+	if b.visible("#ask-why") {
+		t.Error("Search offers to explain a figure that it covers")
+	}
+
+	b.press(kb.Escape)
+	b.wait(`Boolean(document.querySelector("#renewed .ask-scene:enabled"))`)
+	b.clickOn("#renewed .ask-scene")
+	b.wait(sheetTop + ` > innerHeight / 2 && document.getElementById("ask-why").checkVisibility()`)
+}
+
 func TestAMacSearchesWithCommand(t *testing.T) {
 	t.Parallel()
 	b := blankTab(t, laptop)

@@ -25,6 +25,7 @@ const floating = byId("ask-float");
 const input = /** @type {HTMLInputElement} */ (part("question"));
 /** What a search covers. Only a page whose header says Search has it. */
 const scope = find(".ask-scope", panel);
+const isSearching = () => scope?.hidden === false;
 const figures = [...document.querySelectorAll("figure.player[data-run]")];
 
 /** @type {Element | undefined} The figure that the learner used last. */
@@ -42,8 +43,8 @@ let hinted;
 
 // ---- What the learner is looking at ----
 
-/** The height of the window, less the panel where it is a bottom sheet. */
-const viewHeight = () => panel.getBoundingClientRect().top || innerHeight;
+/** The height of the window, less the panel where it is a bottom sheet. A tall one covers what the learner was reading. */
+const viewHeight = () => (!panel.classList.contains("ask-tall") && panel.getBoundingClientRect().top) || innerHeight;
 
 /** @param {Element} el */
 const isUnfolded = (el) => !el.closest("details:not([open])");
@@ -105,6 +106,7 @@ function answeredQuestions() {
 
 /** @param {Element} figure */
 function revealPicture(figure) {
+  panel.classList.remove("ask-tall");
   const frame = figure.ownerDocument.defaultView?.frameElement;
   if (figure.ownerDocument !== document) return frame?.scrollIntoView();
   figure.closest("details")?.setAttribute("open", "");
@@ -241,7 +243,7 @@ async function ask(question, figure = question ? figureBeside(currentTask()) : p
   aboutVerdict ||= stoppedByCheck || Boolean(failureHeadline() && (mode === "playing" || story === "rests"));
   if (!question && input.value.trim() === lastQuestion) input.value = "";
   lastQuestion = question;
-  panel.classList.remove("ask-tall");
+  panel.classList.toggle("ask-tall", isSearching());
   inFlight?.abort();
   const { signal } = (inFlight = new AbortController());
   const [lesson, block] = text.place.split("/");
@@ -285,6 +287,8 @@ function anchorInView() {
 function setTitle(searching) {
   if (!scope) return;
   scope.hidden = !searching;
+  panel.classList.toggle("ask-tall", searching);
+  part("why").hidden = searching || figures.length === 0;
   find(".ask-about", panel)?.toggleAttribute("hidden", searching);
   setText(part("title"), searching ? text.search : text.ask);
   setText(find("[type=submit]", panel), searching ? text.search : text.send);
@@ -304,7 +308,7 @@ function setOpen(open, opener = returnFocus) {
   returnFocus = opener;
   offerHelp();
   // Focusing the field would raise a touch keyboard over the picture.
-  const typing = figures.length === 0 || scope?.hidden === false || ([toggle, floating].includes(opener) && !matchMedia("(pointer: coarse)").matches);
+  const typing = figures.length === 0 || isSearching() || ([toggle, floating].includes(opener) && !matchMedia("(pointer: coarse)").matches);
   const first = typing ? input : part("why");
   (open ? first : [opener, toggle, floating, menuButton].find((el) => el?.getClientRects().length))?.focus({ preventScroll: true });
 }
@@ -349,11 +353,12 @@ part("close").onclick = () => setOpen(false);
 part("why").hidden = figures.length === 0;
 part("why").onclick = () => ask("");
 part("verdict").onclick = () => {
+  setTitle(false);
   part("why").focus(); // the answer hides this button
   ask("", pictureInView(), true);
 };
 part("hint").onclick = showHint;
-// On a phone, a model's answer needs more room, while steps and links need the page in view.
+// On a phone, a search and a model's answer need more room, while steps and links need the page in view.
 part("slot").onclick = () => panel.classList.toggle("ask-tall", Boolean(panel.querySelector(".model-reply")));
 part("answer").addEventListener("click", () => panel.classList.remove("ask-tall"));
 part("form").onsubmit = (event) => {
