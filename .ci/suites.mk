@@ -125,7 +125,7 @@ bench: embedded-npm
 update: embedded-npm
 	$(GO) generate ./...
 	$(UPDATE) $(call tests-named,CurrentEditionsAreArchived ReleasedNamesMeanTheirSlides,./server/internal/editions ./server/internal/course/talks) -update
-	$(UPDATE) $(call tests-named,LessonTranscripts TestScripts TestVerdicts$$,./server/attempt ./server/cli ./web/verdict) -update
+	$(UPDATE) $(call tests-named,LessonTranscripts TestScripts TestVerdicts$$ WhatEveryFaultSays,./server/attempt ./server/cli ./web/verdict ./internal/picture/timechart) -update
 	$(UPDATE) $(call tests-named,TestTranscripts TestBuiltInTalks,./server/site) -update-transcripts
 
 # Remakes the stored runs that stand in for the live demos, on the redis-server in PATH.

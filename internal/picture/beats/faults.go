@@ -144,18 +144,17 @@ func (s *story) messageFault(what, msg string) {
 }
 
 func (s *story) heal(e *trace.Event) {
-	text := say("heal.network")
+	text := say("heal." + e.What)
 	switch {
-	case e.Why != "" || e.What == trace.WhatStall || !s.anyActive():
+	case e.Why != "" || !s.anyActive():
 		return
-	case e.What == trace.WhatPause:
-		text = say("heal.pause")
+	case e.Who == "":
+		text = say("heal.network")
 	case e.What == trace.WhatRestart && s.holds(s.forgot[e.Who]):
 		text = say("heal.restart.without", "with", s.forgot[e.Who])
-	case e.What == trace.WhatRestart:
-		text = say("heal.restart")
 	}
-	if !s.joinLast(text.key, e.Who) {
+	// An end without a phrase, such as that of a stall, is not told.
+	if lengths[text.key] > 0 && !s.joinLast(text.key, e.Who) {
 		s.tell(Healed, e.Who, lead{}, text)
 	}
 }

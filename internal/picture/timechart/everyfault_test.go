@@ -1,13 +1,16 @@
 package timechart_test
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/internal/faultanswer"
 	"lockstep/internal/picture/beats"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/because"
+	"lockstep/sim/golden"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -20,7 +23,7 @@ var oneNode = []run.Param{
 	{Name: "clients.B.start", Value: "1800ms"}, {Name: "cluster", Value: "{independent: 1}"}, {Name: "faults", Value: "[]"}, {Name: "lock.kind", Value: "token"},
 }
 
-// Each of faultSamples shows the fault of its last action.
+// Each of faultSamples shows the fault of its last action. Its end has a caption only if a client is active.
 var faultSamples = [][]run.Action{
 	{{At: whileAHolds, Verb: run.Crash, Of: run.OfClient, Target: "A"}},
 	{{At: whileAHolds, Verb: run.Crash, Target: "n1"}, {At: 1500 * ms, Verb: run.Restart, Target: "n1"}},
@@ -41,60 +44,34 @@ var faultSamples = [][]run.Action{
 	{{At: whileAHolds, Verb: run.Command, Target: "n1", Args: []string{"DEL", "lock:report"}}},
 }
 
-// untold lists what a fault's sample lacks, and why.
-var untold = map[string]string{
-	"lose mark":        onlyEffects,
-	"slow mark":        onlyEffects,
-	"drop mark":        onlyEffects,
-	"reject mark":      onlyEffects,
-	"heal mark":        "the chart marks only the start of a partition",
-	"lose answer":      verdictInstead,
-	"slow answer":      verdictInstead,
-	"drop answer":      verdictInstead,
-	"duplicate answer": verdictInstead,
-	"reject answer":    verdictInstead,
-}
-
-const (
-	onlyEffects    = "the chart has no row for a link, and shows only the effects"
-	verdictInstead = "the fault cost nobody a lock, so the verdict explains the run"
-)
-
-func TestEveryFaultHasACaptionAMarkAndAnAnswer(t *testing.T) {
+func TestWhatEveryFaultSays(t *testing.T) {
 	engine := world.NewEngine()
 	defer engine.Close()
-	playWith := func(actions []run.Action) []*trace.Event {
-		return because.Pointers(must(library().Play(engine, &run.Run{Scenario: "paused-writer", Params: oneNode, Actions: actions}, 0)))
-	}
-	captions := func(events []*trace.Event) int {
-		return len(slices.DeleteFunc(beats.Of(nil, events), func(b beats.Beat) bool { return b.Kind != beats.Fault && b.Kind != beats.Healed }))
-	}
-	marks := func(events []*trace.Event) int {
-		return timechart.New(events, english(), timechart.Frame{}).FaultMarks()
-	}
-
+	var report strings.Builder
 	for _, kind := range trace.FaultKinds {
 		i := slices.IndexFunc(faultSamples, func(actions []run.Action) bool { return actions[len(actions)-1].Verb.String() == kind })
 		if i < 0 {
-			t.Errorf("%s is missing from faultSamples", kind)
-			continue
+			t.Fatalf(`%s is missing from faultSamples; see "Adding a fault" in sim/README.md`, kind)
 		}
-		actions := faultSamples[i]
-		with, without := playWith(actions), playWith(actions[:len(actions)-1])
+		events := because.Pointers(must(library().Play(engine, &run.Run{Scenario: "paused-writer", Params: oneNode, Actions: faultSamples[i]}, 0)))
 		tookEffect := func(e *trace.Event) bool {
 			return (e.What == kind || e.Kind == trace.Heal || e.Who == trace.Operator) && e.Why == ""
 		}
-		if !slices.ContainsFunc(with, tookEffect) {
+		if !slices.ContainsFunc(events, tookEffect) {
 			t.Errorf("the sample of %s has no effect", kind)
 		}
-		_, answered := faultanswer.Of(english(), with)
-		for part, present := range map[string]bool{"caption": captions(with) > captions(without), "mark": marks(with) > marks(without), "answer": answered} {
-			switch excused := untold[kind+" "+part] != ""; {
-			case !present && !excused:
-				t.Errorf(`%s has no %s; see "Adding a fault" in sim/README.md`, kind, part)
-			case present && excused:
-				t.Errorf("%s now has its %s; remove it from untold", kind, part)
+		var captions []string
+		for _, b := range beats.Of(nil, events) {
+			if b.Kind == beats.Fault || b.Kind == beats.Healed {
+				captions = append(captions, beats.Voice{Words: english()}.Say(b.Result))
 			}
 		}
+		marks := timechart.New(events, english(), timechart.Frame{}).FaultLabels()
+		answer := "(left to the verdict)"
+		if x, ok := faultanswer.Of(english(), events); ok {
+			answer = faultanswer.Text(english(), x)
+		}
+		fmt.Fprintf(&report, "%s\n\tcaptions: [%s]\n\tmarks: [%s]\n\tanswer: %s\n", kind, strings.Join(captions, " | "), strings.Join(marks, " | "), answer)
 	}
+	golden.Compare(t, "testdata/faults.txt", report.String())
 }

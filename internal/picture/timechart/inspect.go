@@ -86,17 +86,17 @@ func (s *Story) Period() (from, to trace.Time) {
 	return s.from, s.to
 }
 
-// FaultMarks counts the marks and bars that show a fault or a restart.
-func (c *Chart) FaultMarks() (n int) {
-	for _, m := range c.marks {
-		if m.style == faultMark {
-			n++
+// FaultLabels returns the longest text of each note and bar that shows a fault, its effect or its end.
+func (c *Chart) FaultLabels() (texts []string) {
+	for _, n := range c.notes {
+		if n.tone == fault || n.causal {
+			texts = append(texts, n.texts[0])
 		}
 	}
 	for _, b := range c.bars {
-		if restarted := b.style == downBar && b.to != never; restarted || b.style == pauseBar || b.style == transitBar {
-			n++
+		if len(b.texts) > 0 && (b.style == pauseBar || b.style == transitBar) {
+			texts = append(texts, b.texts[0])
 		}
 	}
-	return n
+	return texts
 }
