@@ -9,7 +9,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// Limits on all the runs of one sweep, which docs/hosting.md lists.
+// Limits on all the runs of one sweep.
 const (
 	maxSweepSteps = 1_500_000 // events and heartbeats
 	enoughEvents  = 300_000   // from here, it plays only its ends, the row's run and what narrows an edge

@@ -14,7 +14,7 @@ import (
 	"lockstep/sim/run"
 )
 
-// The limits of one search, which docs/editor.md lists.
+// The limits of one search. docs/editor.md lists the trials and the time.
 const (
 	maxTrials = 64 // replays of the failed check
 	maxGrades = 3  // grades of the whole exercise
