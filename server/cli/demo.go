@@ -11,6 +11,7 @@ import (
 	"lockstep/server/demo"
 	"lockstep/server/internal/course/livedemo"
 	"lockstep/server/internal/livepage"
+	"lockstep/server/real"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 )
@@ -77,6 +78,14 @@ func (c *failoverCommand) change() livedemo.Change {
 
 // Run runs the failover demo in the terminal or on a page.
 func (c *failoverCommand) Run(env *environment) error {
+	err := c.perform(env)
+	if errors.Is(err, real.ErrNotInstalled) {
+		return fmt.Errorf(`%w. To simulate the failover instead, use "lockstep run failover --web"`, err)
+	}
+	return err
+}
+
+func (c *failoverCommand) perform(env *environment) error {
 	if err := c.checkOutput(c.Format, c.wantsPage()); err != nil {
 		return err
 	}

@@ -17,4 +17,11 @@ func TestDemoWithoutRedis(t *testing.T) {
 	if got := stderr.String(); stdout.Len() > 0 || !strings.Contains(got, "neither redis-server nor valkey-server") || !strings.Contains(got, " install redis") {
 		t.Errorf("stdout %q, stderr %q", &stdout, got)
 	}
+	for _, args := range []string{"demo failover", "demo failover --brief"} {
+		stderr.Reset()
+		Run(t.Context(), strings.Fields(args), &stdout, &stderr)
+		if !strings.Contains(stderr.String(), `"lockstep run failover --web"`) {
+			t.Errorf("%s does not name the simulation: %s", args, &stderr)
+		}
+	}
 }

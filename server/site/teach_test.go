@@ -114,6 +114,18 @@ var strangers = map[string]sender{
 }
 
 // Each stranger has photographed the ticket, and has even got hold of both cookies.
+func TestTeachWithoutDemosLeadsToAFailover(t *testing.T) {
+	s := newRoomSite(t, "").site
+	for _, lang := range []string{"en", "ms", "zh"} {
+		notice, _ := between(get(s, "/"+lang+"/teach").Body.String(), `id="teach-demos"`, "</p>")
+		for _, want := range []string{"lockstep teach", "redis-server", lang + `/play/try-sentinel"`} {
+			if !strings.Contains(notice, want) {
+				t.Errorf("%s is missing from %s", want, notice)
+			}
+		}
+	}
+}
+
 func TestOnlyTheTicketsBrowserStartsDemos(t *testing.T) {
 	trusting := &remote.Middleware{Proxies: []netip.Prefix{netip.MustParsePrefix("0.0.0.0/0")}, Public: &url.URL{Scheme: "http", Host: "hall.test:8080"}}
 	for _, door := range []*remote.Middleware{{}, trusting} {
