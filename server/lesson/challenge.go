@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/playground/emptycluster"
 	"lockstep/server/internal/course/deck"
 	"lockstep/server/internal/course/goaltext"
 	"lockstep/server/internal/course/handover"
@@ -196,6 +197,9 @@ func (c *compiler) verifyChallenge(at location, x *Challenge) error {
 		return nil
 	} else if err != nil {
 		return at.errorf("%w", err)
+	}
+	if emptycluster.Is(&events[0]) {
+		return at.errorf("scenario %s has no clients, so a challenge has no lock to grade; choose one with a lock, such as redlock", x.Run.Scenario)
 	}
 	for _, m := range x.Moments {
 		if end := events[len(events)-1].T; m.At > end {

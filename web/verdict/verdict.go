@@ -43,10 +43,10 @@ func JudgeWithClock(c phrase.Catalog, events []*trace.Event, clock func(trace.Ti
 	if len(events) == 0 || events[len(events)-1].Kind != trace.End {
 		return Verdict{Headline: c.Say("verdict.pending"), Seq: -1}
 	}
-	if emptycluster.Is(events[0]) {
-		return Verdict{Headline: c.Say("verdict.head.empty"), Seq: -1}
-	}
 	end := events[len(events)-1]
+	if emptycluster.Is(events[0]) {
+		return Verdict{Outcome: end.Verdict, Headline: c.Say("verdict.head.empty"), Seq: -1}
+	}
 	w := because.Of(events)
 	x := explainer{
 		phrases: c, clock: clock, events: events, why: &w, causes: because.Causes(events, &w),
