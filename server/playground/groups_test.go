@@ -43,7 +43,7 @@ func TestEveryScenarioIsListed(t *testing.T) {
 		}
 		listed += len(g.Scenarios)
 	}
-	if n := len(library.Names()) - 3; listed != n { // every scenario except "check" and the two of the talks
+	if n := len(library.Names()) - 9; listed != n { // all but "check", two for talks, three for the stepper and three empty clusters
 		t.Errorf("%d scenarios are listed, want %d", listed, n)
 	}
 }

@@ -49,6 +49,9 @@ func checkVacancies(t *testing.T, events []trace.Event, seen map[string]bool) {
 		owner string
 		event *trace.Event // nil while the key exists
 	}
+	if len(events[0].Clients) == 0 {
+		return // an empty cluster lists its keys instead
+	}
 	last := make(map[trace.NodeID]*removal)
 	cues := pacing.New(nil, because.Pointers(events)).Cues
 	var st trace.State

@@ -60,7 +60,7 @@ func TestEveryMessageOfEveryScenarioIsSeen(t *testing.T) {
 	for i, name := range coursetest.Library(t).Names() {
 		p, catalog := load(t, name), coursetest.Phrases(t, phrase.Languages[i%3])
 		flights := p.Moment().Script.Flights
-		if pacing.Animated(p.StepEvents(0)[0]) && len(flights) == 0 {
+		if start := p.StepEvents(0)[0]; pacing.Animated(start) && len(start.Clients) > 0 && len(flights) == 0 {
 			t.Errorf("%s: nothing flies", name)
 		}
 		for _, wide := range []bool{false, true} {

@@ -27,6 +27,9 @@ func describeSetup(say phrase.Catalog, library *scenario.Library, r *run.Run, wi
 		return nil
 	}
 	config, err := about.Compile(r.Params)
+	if err != nil && len(r.Params) == 0 { // without parameters, only an empty cluster is refused
+		return []string{say.Say("verdict.head.empty")}
+	}
 	if err != nil {
 		return nil
 	}
