@@ -6,4 +6,4 @@ event.send.retransmit: "{who} menghantar semula mesej yang hilang kepada {node} 
 event.send.push: "{node} memberitahu pelanggan saluran {who}: {reply}."
 event.deliver.push: "{who} menerima mesej pub/sub daripada {node}."
 event.deliver.subscribed: "{who} kini melanggan saluran pada {node}."
-viewer.console.blocked: "Sambungan sedang menunggu. Sebarang balasan akan muncul sebagai peristiwa kemudian dalam larian."
+viewer.console.blocked: "Sambungan sedang menunggu. Sebarang balasan akan muncul di sini apabila larian diteruskan."

@@ -183,3 +183,18 @@ func TestEarlierCommandMakesABranch(t *testing.T) {
 		t.Error("the first branch is gone")
 	}
 }
+
+func TestStartOverStopsAPaste(t *testing.T) {
+	r := newCluster(t, "try-redis", "")
+	r.submit("n1", "SET a 1\nSET b 2")
+	r.press("start-over", "")
+	r.wantLog()
+	r.wantRefusal("SET b 2", "")
+}
+
+func TestHelpDoesNotReachRedis(t *testing.T) {
+	r := newCluster(t, "try-redis", "")
+	r.enter("n1", "help")
+	r.wantLog()
+	r.wantRefusal("", "Try SET")
+}

@@ -53,7 +53,7 @@ func (g *clusterGuide) draw() {
 	g.source = source
 	if h := g.markup(emptycluster.Next(l.events, source.happened, now)); string(h) != g.shown {
 		g.shown = string(h)
-		g.view.SetHTML(labpart.ConsoleHint, h)
+		g.view.SetHTML(labpart.ConsoleNext, h)
 	}
 }
 

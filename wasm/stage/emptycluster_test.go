@@ -40,7 +40,7 @@ func (r *harness) idle(seconds int) {
 func (r *harness) followHints(names ...string) {
 	r.Helper()
 	for _, name := range names {
-		hint := r.view.html[labpart.ConsoleHint]
+		hint := r.view.html[labpart.ConsoleNext]
 		if !strings.Contains(hint, `data-hint="`+name+`"`) || strings.Contains(hint, "viewer.try") || strings.Contains(hint, "{") {
 			r.Fatalf("the hint is %s, want %s\n%s", hint, name, r.log())
 		}
@@ -154,7 +154,7 @@ func TestFullCluster(t *testing.T) {
 func TestTypedTextStaysText(t *testing.T) {
 	r := newCluster(t, "try-redis", "")
 	r.enter("n1", "SET '<i>\"%' '<i>\u202e{n}' NX EX 60\nKEYS *\n<i>")
-	for place, markup := range map[string]string{"log": strings.Join(r.view.log, ""), "hint": r.view.html[labpart.ConsoleHint], "picture": r.picture()} {
+	for place, markup := range map[string]string{"log": strings.Join(r.view.log, ""), "hint": r.view.html[labpart.ConsoleNext], "picture": r.picture()} {
 		if strings.Contains(markup, "<i>") || strings.Contains(markup, "\u202e") || !strings.Contains(markup, "&lt;i") || !strings.Contains(markup, "{n}") {
 			t.Errorf("the %s is %s", place, markup)
 		}

@@ -22,6 +22,7 @@ type faultMenu struct {
 	editor   *editor
 	rules    *challengeRules
 	terminal *terminal
+	stepper  *stepControls
 
 	target thing.Thing
 	offers []hands.Offer

@@ -1,6 +1,8 @@
 package stage
 
 import (
+	"slices"
+
 	"lockstep/sim/run"
 	"lockstep/wasm/hands"
 	"lockstep/web/thing"
@@ -10,6 +12,9 @@ import (
 // skips submenus that leave no choice.
 func (m *faultMenu) offersFor(t thing.Thing) []hands.Offer {
 	offers := hands.Offers(m.phrases, m.playback.shown.player.State(), m.playback.now(), t)
+	if m.stepper.visible() { // its code has the terminal's place
+		offers = slices.DeleteFunc(offers, func(o hands.Offer) bool { return o.Console })
+	}
 	if !m.rules.active() {
 		return offers
 	}

@@ -179,3 +179,17 @@ func TestCodeOpensTheStepperForRedlockOnly(t *testing.T) {
 		}
 	}
 }
+
+func TestStepperKeepsCommandsButOffersNoConsole(t *testing.T) {
+	r := newStepper(t, "redlock-steps", "")
+	r.enter("n5", "SET x 1") // as in a link from the playground
+	r.pressStep(3)
+	r.do("tap", "node:n4")
+	if actions := r.currentRun().Actions; len(actions) != 2 {
+		t.Errorf("the actions are %+v", actions)
+	}
+	r.do("thing", "node:n1")
+	if menu := r.view.html[MenuList]; !strings.Contains(menu, "Crash") || strings.Contains(menu, "Run a command") {
+		t.Errorf("the menu is %s", menu)
+	}
+}

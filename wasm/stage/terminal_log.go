@@ -113,9 +113,7 @@ func (r *logReader) read(e *trace.Event) {
 func (r *logReader) readReply(e *trace.Event) {
 	name := strings.ToUpper(e.Cmd[0])
 	reply := logLine{classReply, rediscli.Reply(name, e.Reply)}
-	if name == "HELP" { // a command of redis-cli, and not of Redis
-		reply = logLine{classRemark, r.phrases.Say("viewer.console.help")}
-	} else if strings.HasPrefix(e.Reply, "(error)") {
+	if rediscli.IsError(e.Reply) {
 		reply.class = classFailed
 	}
 	i := slices.IndexFunc(r.waiting, func(x *exchange) bool {

@@ -73,7 +73,7 @@ func TestStepperInTheShopKeepsItsPlace(t *testing.T) {
 	g.waitNavigation(func() { eval[bool](g.tab, "location.reload(), true") })
 	g.waitShown(".step-caption", "Step 3")
 	g.clickOn(".leave-stepper")
-	g.waitOnFirstScreen(".lock-panel .field")
+	g.waitOnFirstScreen(".lock-fields")
 }
 
 func TestStepperAndTerminalFitAShortPhone(t *testing.T) {

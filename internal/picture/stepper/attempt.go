@@ -125,7 +125,7 @@ func shownElapsed(c *client, measured trace.Duration, decision *trace.Event) tra
 
 // addVote adds a waypoint if e is a node's reply to SET, or the timeout of that request.
 func (b *builder) addVote(c *client, e *trace.Event) {
-	a, request := &c.attempt, strings.Replace(e.Msg, "<", ">", 1)
+	a, request := &c.attempt, requestOf(e.Msg)
 	i := slices.Index(a.awaited, request)
 	if i < 0 || c.phase != trace.PhaseAsk {
 		return
@@ -146,6 +146,13 @@ func (b *builder) addVote(c *client, e *trace.Event) {
 	if !a.folded && !a.parallel {
 		b.add(c, e, AskNodes, caption{"step.ask", result}, "node", node, "time", b.span(c.NodeTimeout))
 	}
+}
+
+// requestOf returns the name of the request that a message is or answers.
+func requestOf(msg string) string {
+	name, _ := trace.ParseMsg(msg)
+	name.Reply = false
+	return name.String()
 }
 
 func (b *builder) addDecision(c *client, e *trace.Event) {

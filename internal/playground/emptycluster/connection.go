@@ -3,6 +3,7 @@ package emptycluster
 import (
 	"strings"
 
+	"lockstep/internal/playground/rediscli"
 	"lockstep/sim/trace"
 )
 
@@ -23,7 +24,7 @@ func (c *connection) exec(e *trace.Event) [][]string {
 		if strings.HasPrefix(e.Reply, "[") { // otherwise it was aborted
 			return queued
 		}
-	case failed(e):
+	case rediscli.IsError(e.Reply):
 	case name == "DISCARD", name == "RESET", name == "QUIT":
 		*c = connection{}
 	case c.inTransaction:
@@ -37,5 +38,3 @@ func (c *connection) exec(e *trace.Event) [][]string {
 	}
 	return nil
 }
-
-func failed(e *trace.Event) bool { return strings.HasPrefix(e.Reply, "(error)") }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/playground/rediscli"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -40,7 +41,8 @@ func readLedger(events []*trace.Event, now trace.Time) *ledger {
 		key: defaultKey, replicated: hasRole(events[0], trace.RolePrimary),
 		withoutNX: map[trace.NodeID]string{}, connections: map[trace.NodeID]connection{},
 	}
-	if i := slices.IndexFunc(events, func(e *trace.Event) bool { return isTyped(e) && !failed(e) && isSetNX(e.Cmd) }); i >= 0 {
+	triesToLock := func(e *trace.Event) bool { return isTyped(e) && isSetNX(e.Cmd) && !rediscli.IsError(e.Reply) }
+	if i := slices.IndexFunc(events, triesToLock); i >= 0 {
 		l.key = events[i].Cmd[1]
 	}
 	for _, e := range events {
@@ -101,53 +103,59 @@ func (l *ledger) exec(e *trace.Event) {
 	}
 	after := l.keyOn(e.Node)
 	client, acquires := l.acquirer(ran)
-	if kept := before != nil && after != nil && before.Value == after.Value; kept {
-		if changesTTL := before.Dies != after.Dies || before.Stays != after.Stays; changesTTL && holder != nil {
-			holder.until = l.expiry(e.Node, after)
-		}
-		if acquires && holder != nil && client != holder.client {
-			l.refused, l.contested = client, true
-		}
-	} else if holder != nil {
+	sameValue := before != nil && after != nil && before.Value == after.Value
+	if holder != nil && !sameValue {
 		l.revoke(e.Node, holder.client)
 	}
-
-	switch written := after != nil && (before == nil || before.Value != after.Value); {
-	case written && acquires:
+	switch {
+	case after == nil:
+	case !sameValue && acquires:
 		l.revoke(e.Node, client) // a node that has restarted still counts once
 		l.grants = append(l.grants, grant{e.Node, client, after.Value, l.expiry(e.Node, after)})
 		delete(l.withoutNX, e.Node)
-	case written:
+	case !sameValue:
 		l.withoutNX[e.Node] = after.Value
-	case !acquires:
+	case holder == nil:
+	case before.Dies != after.Dies || before.Stays != after.Stays:
+		holder.until = l.expiry(e.Node, after)
+	case acquires && client != holder.client:
+		l.refused, l.contested = client, true
+	}
+	if !acquires {
 		l.releaseLost(e.Node, ran)
 	}
 }
 
-// acquirer returns the client whose SET NX is the only one of the commands that sets the lock's key.
+// acquirer returns the client of the first SET NX on the lock's key, unless another of the commands
+// that ran with it may have replaced the value.
 func (l *ledger) acquirer(commands [][]string) (client string, ok bool) {
-	sets := slices.DeleteFunc(slices.Clone(commands), func(cmd []string) bool {
-		return !strings.Contains(strings.ToUpper(cmd[0]), "SET") || !slices.Contains(cmd[1:], l.key)
-	})
-	if len(sets) != 1 || !isSetNX(sets[0]) || sets[0][1] != l.key {
-		return "", false
+	for _, cmd := range commands {
+		switch {
+		case isSetNX(cmd):
+			if !ok && cmd[1] == l.key {
+				client, ok = cmd[2], true
+			}
+		case strings.Contains(strings.ToUpper(cmd[0]), "EXPIRE"), isRead(cmd):
+		case len(cmd) == 1 || slices.Contains(cmd[1:], l.key): // FLUSHALL names no key
+			return "", false
+		}
 	}
-	return sets[0][2], true
+	return client, ok
 }
 
-// releaseLost ends the grants that a node has forgotten, if the commands try to release them. Such a
-// release changes no key. A script names its client, and a plain DEL may be anyone's.
+func isRead(cmd []string) bool { return (&run.Action{Verb: run.Command, Args: cmd}).ReadOnly() }
+
+// releaseLost ends the grants that a node has forgotten, if the commands try to release or renew them.
+// That changes no key, but the client learns of its loss. A script's arguments name the client, while
+// a plain DEL or PEXPIRE may be anyone's.
 func (l *ledger) releaseLost(node trace.NodeID, commands [][]string) {
 	k := l.keyOn(node)
 	for _, cmd := range commands {
-		if action := (run.Action{Verb: run.Command, Args: cmd}); action.ReadOnly() {
-			continue
-		}
-		isScript := strings.HasPrefix(strings.ToUpper(cmd[0]), "EVAL")
+		isScript, afterKey := strings.HasPrefix(strings.ToUpper(cmd[0]), "EVAL"), cmd[slices.Index(cmd, l.key)+1:]
 		l.grants = slices.DeleteFunc(l.grants, func(g grant) bool {
 			lost := l.sameNode(g.node, node) && (k == nil || k.Value != g.stored)
-			releases := slices.Contains(cmd[1:], g.client) || (!isScript && k == nil)
-			return lost && releases
+			byClient := slices.Contains(afterKey, g.client) || (!isScript && k == nil)
+			return lost && byClient && !isRead(cmd)
 		})
 	}
 }

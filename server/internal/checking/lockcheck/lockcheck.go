@@ -230,7 +230,7 @@ func (c *checker) playRun(r run.Run, variant string, p plan) *history {
 		h.marks = marks
 	})
 	h.run = r
-	if refused != nil && !p.otherTime {
+	if refused != nil && !p.toleratesRefusal {
 		err = refusalError(h, refused)
 	}
 	c.mu.Lock()

@@ -82,7 +82,7 @@ type plan struct {
 
 	// The run is at another time of day, when the program may do other things. A call that Lockstep
 	// refuses then ends only that client, and the probe must not take its silence for a pass.
-	otherTime bool
+	toleratesRefusal bool
 }
 
 func (c *checker) compile(p plan) run.Run {
