@@ -193,3 +193,16 @@ func TestStepperKeepsCommandsButOffersNoConsole(t *testing.T) {
 		t.Errorf("the menu is %s", menu)
 	}
 }
+
+func TestPauseBeforeTheDecision(t *testing.T) {
+	for presses, caption := range map[int]string{
+		2: "A took too long. Step 4: 5 of 5 votes, but no time left.",
+		7: "A read its clock before the pause. Step 4: 5 of 5 votes. A wrongly believes it has 9.848 s.",
+	} {
+		r := newStepper(t, "redlock-steps", "")
+		r.pressStep(presses)
+		r.do("tap", "client:A")
+		r.stepUntil("A who-a decide")
+		r.wantWaypoint(caption)
+	}
+}

@@ -169,16 +169,19 @@ func (b *builder) addDecision(c *client, e *trace.Event) {
 	a.set(OK, strconv.FormatBool(e.OK))
 
 	keys := caption{"step.drift", "beat.step.valid"}
-	if e.Why == trace.WhyTooLate {
-		keys.result = "beat.step.too-late"
-	} else if !e.OK {
-		keys = caption{result: "beat.step.few-votes"}
+	switch secondReading := a.start.Add(e.Elapsed); {
+	case e.Why == trace.WhyTooLate:
+		keys = caption{"step.slow", "beat.step.too-late"}
+	case !e.OK:
+		keys = caption{"beat.step.goal", "beat.step.few-votes"}
+	case e.At.Local > secondReading: // it has paused since
+		keys = caption{"step.stale", "step.stale.valid"}
 	}
 	if a.folded {
 		keys.lead = "step.folded"
 	}
 	if keepsFailing := !e.OK && a.folded && a.repeats > 1; !keepsFailing {
-		b.add(c, e, Decide, keys, "n", votes, "time", validity)
+		b.add(c, e, Decide, keys, "n", votes, "need", strconv.Itoa(e.Need), "time", validity)
 	}
 }
 
