@@ -369,3 +369,18 @@ func TestLanesFollowAMessageAndEndWithIt(t *testing.T) {
 		t.Errorf("rows = %s", got)
 	}
 }
+
+// A program that calls EXPIRE in place of PEXPIRE renews its lock to another TTL than its first.
+func TestRenewalNamesItsOwnTTL(t *testing.T) {
+	events := play("renewed")
+	for i, e := range events {
+		if e.Kind == trace.Exec && e.Purpose == trace.ToExtend {
+			events[i] = new(*e)
+			events[i].Keys = []trace.Key{{Name: e.Keys[0].Name, Value: e.Keys[0].Value, PTTL: 30 * trace.Second}}
+		}
+	}
+	view := &timechart.View{Chart: timechart.New(events, english(), timechart.Frame{})}
+	if got := picture(view, events[len(events)-1].T); !strings.Contains(got, "renewed to 30") {
+		t.Errorf("the chart does not name the new TTL: %s", got)
+	}
+}

@@ -247,7 +247,7 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 			if l.last().Verdict == trace.VerdictStuck && l.stalled(lease.Owner, f.T) {
 				l.addNote(row, f.T, bad, l.say("renewed.stuck")).below = true
 			} else {
-				n := l.addNote(row, f.T, plain, l.say("renewed.to", "time", l.span(ttl.TTL())), l.say("renewed"))
+				n := l.addNote(row, f.T, plain, l.say("renewed.to", "time", l.span(f.TTL())), l.say("renewed"))
 				n.below, n.centered = true, true
 			}
 			b.ttls = lease.TTLs
