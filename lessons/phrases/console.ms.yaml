@@ -53,4 +53,4 @@ viewer.try.split: "Klien {client} hanya mendapat {n} daripada {of}, jadi ia tida
 viewer.try.quorum: "Klien {client} mendapat {n} daripada {of}, jadi ia memegang kunci. Cuba semua nod sebagai pesaing."
 viewer.try.forget: "Pesaing tiada kuorum. Bagaimana jika {node} dimulakan semula dan kehilangan key? Tekan butang kuasanya."
 viewer.try.quorum.down: "Klien {client} mendapat {n} daripada {of}, dan memegang kunci walaupun {node} ranap. Tekan {node} untuk memulakannya semula."
-viewer.try.two.quorum: "Dua klien masing-masing mendapat kuorum. Nod yang kehilangan key mesti menunggu satu TTL sebelum kembali."
+viewer.try.two.quorum: "Termasuk OK terdahulu, dua klien masing-masing mendapat kuorum. Nod yang kehilangan key mesti menunggu satu TTL sebelum kembali."

@@ -53,4 +53,4 @@ viewer.try.split: "客户端 {client} 在 {of} 票中只得 {n} 票，没有拿�
 viewer.try.quorum: "客户端 {client} 在 {of} 票中得 {n} 票，持有锁。以竞争者的身份向所有节点加锁试试。"
 viewer.try.forget: "竞争者没有过半。可如果 {node} 重启后丢了键呢？点它的电源按钮。"
 viewer.try.quorum.down: "客户端 {client} 在 {of} 票中得 {n} 票，即使 {node} 宕机也仍持有锁。点 {node} 重启它。"
-viewer.try.two.quorum: "两个客户端都拿到了半数以上的票。丢失数据的节点必须等满一个 TTL 再上线。"
+viewer.try.two.quorum: "算上之前的 OK，两个客户端都拿到了半数以上的票。丢失数据的节点必须等满一个 TTL 再上线。"

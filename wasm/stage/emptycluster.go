@@ -10,6 +10,7 @@ import (
 	"lockstep/wasm/internal/labpart"
 	"lockstep/web/phrase"
 	"lockstep/web/tree"
+	"lockstep/web/truth"
 )
 
 func (l *loadedRun) isEmptyCluster() bool { return len(l.events) > 0 && emptycluster.Is(l.events[0]) }
@@ -33,8 +34,9 @@ type clusterGuide struct {
 	history  *history
 	editor   *editor
 
-	source hintSource
-	shown  string
+	source  hintSource
+	shown   string
+	primary trace.NodeID
 }
 
 // hintSource holds everything that the hint depends on.
@@ -51,9 +53,18 @@ func (g *clusterGuide) draw() {
 		return
 	}
 	g.source = source
+	g.followPrimary(l.player.State())
 	if h := g.markup(emptycluster.Next(l.events, source.happened, now)); string(h) != g.shown {
 		g.shown = string(h)
 		g.view.SetHTML(labpart.ConsoleNext, h)
+	}
+}
+
+// followPrimary moves the prompt to a new primary, as a client of Sentinel would.
+func (g *clusterGuide) followPrimary(st *trace.State) {
+	if i := truth.Primary(st); i >= 0 && st.Nodes[i].ID != g.primary {
+		g.primary = st.Nodes[i].ID
+		g.view.SetValue(labpart.ConsoleNode, string(g.primary))
 	}
 }
 

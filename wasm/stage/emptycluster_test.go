@@ -89,7 +89,12 @@ func TestSlowReaderLosesALockInAFailover(t *testing.T) {
 	r.press("tap", "node:n1")
 	r.followHints("election")
 	r.idle(90)
+	afterFailover := r.view.value[labpart.ConsoleNode]
 	r.followHints("promoted", "two.failover")
+	r.press("start-over", "")
+	if now := r.view.value[labpart.ConsoleNode]; afterFailover != "n2" || now != "n1" {
+		t.Errorf("the prompt is on %s after the failover, and on %s after Start over", afterFailover, now)
+	}
 }
 
 func TestCutOffReplicaHidesItsExpiredKey(t *testing.T) {

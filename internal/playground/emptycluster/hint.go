@@ -2,6 +2,7 @@ package emptycluster
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/playground/tap"
 	"lockstep/sim/trace"
@@ -30,8 +31,20 @@ type Hint struct {
 	StartOver bool       // that is offered too
 }
 
-// Next returns the hint at a time, when that many of a complete run's events have happened.
+// Next returns the hint at a time, when that many of a complete run's events have happened. The
+// news of two holders stays until the next command, even if a lock expires before it has been read.
 func Next(events []*trace.Event, happened int, now trace.Time) Hint {
+	lastCommand := happened - 1
+	for lastCommand > 0 && !isTyped(events[lastCommand]) {
+		lastCommand--
+	}
+	if hint := hintAt(events, lastCommand+1, events[lastCommand].T); strings.HasPrefix(hint.Name, "two.") {
+		return hint
+	}
+	return hintAt(events, happened, now)
+}
+
+func hintAt(events []*trace.Event, happened int, now trace.Time) Hint {
 	l := readLedger(events[:happened], now)
 	if hint, ok := l.detour(); ok {
 		return hint

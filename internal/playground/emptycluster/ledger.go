@@ -20,8 +20,8 @@ type grant struct {
 	until  trace.Time
 }
 
-// A ledger records what the visitor's commands have done to the lock, which is the first key that was
-// set with NX. It compares that key before and after each command, because replies take too many forms.
+// A ledger records what the visitor's commands have done to the lock's key. It compares that key
+// before and after each command, because replies take too many forms.
 type ledger struct {
 	key        string
 	replicated bool // all nodes count as one
@@ -35,15 +35,29 @@ type ledger struct {
 	connections map[trace.NodeID]connection
 }
 
-// readLedger returns the ledger at a time, after the events up to then.
+// readLedger returns the ledger at a time, after the events up to then. It follows the first key that
+// was set with NX, or the latest one if nobody has a grant for the first.
 func readLedger(events []*trace.Event, now trace.Time) *ledger {
-	l := &ledger{
-		key: defaultKey, replicated: hasRole(events[0], trace.RolePrimary),
-		withoutNX: map[trace.NodeID]string{}, connections: map[trace.NodeID]connection{},
+	var keys []string
+	for _, e := range events {
+		if isTyped(e) && isSetNX(e.Cmd) && !rediscli.IsError(e.Reply) {
+			keys = append(keys, e.Cmd[1])
+		}
 	}
-	triesToLock := func(e *trace.Event) bool { return isTyped(e) && isSetNX(e.Cmd) && !rediscli.IsError(e.Reply) }
-	if i := slices.IndexFunc(events, triesToLock); i >= 0 {
-		l.key = events[i].Cmd[1]
+	if len(keys) == 0 {
+		return ledgerOf(defaultKey, events, now)
+	}
+	first, latest := ledgerOf(keys[0], events, now), keys[len(keys)-1]
+	if len(first.grants) > 0 || first.key == latest {
+		return first
+	}
+	return ledgerOf(latest, events, now)
+}
+
+func ledgerOf(key string, events []*trace.Event, now trace.Time) *ledger {
+	l := &ledger{
+		key: key, replicated: hasRole(events[0], trace.RolePrimary),
+		withoutNX: map[trace.NodeID]string{}, connections: map[trace.NodeID]connection{},
 	}
 	for _, e := range events {
 		l.advance(e.T)
