@@ -39,10 +39,8 @@ func TestLosingTapsSayWhy(t *testing.T) {
 
 	g = openAt("stuck-locks/on-call")
 	g.clickOn(offeredTap("node:n1"))
-	g.waitOpen("console")
+	g.waitPrompt()
 	g.typeLine("DEL lock:invoice-42")
-	g.wait(`document.querySelector(".console-grade").checkVisibility()`)
-	eval[bool](b, `document.querySelector("dialog:modal").close(), true`)
 	g.skipTo("missed")
 	g.waitForText("[data-part=attempt-said]", "Stop A first")
 	g.waitOnScreen(".host .damaged")
@@ -61,10 +59,8 @@ func TestOnCallRepliesFitAShortPhone(t *testing.T) {
 			g.waitOnScreen(".next-move")
 
 			g.clickOn(offeredTap("node:n1"))
-			g.waitOpen("console")
+			g.waitPrompt()
 			g.typeLine("DEL lock:invoice-42")
-			g.wait(`document.querySelector(".console-grade").checkVisibility()`)
-			eval[bool](b, `document.querySelector("dialog:modal").close(), true`)
 			g.skipTo("missed")
 			g.waitOnScreen("[data-part=attempt-said]")
 		})

@@ -77,7 +77,7 @@ func TestChallengeWinIsVisible(t *testing.T) {
 		}},
 		{"the-first-lock/free-it", ".holder.who-b", func(g stage) {
 			g.clickOn(offeredTap("node:n1"))
-			g.waitOpen("console")
+			g.waitPrompt()
 			g.typeLine("DEL lock:invoice-42")
 		}},
 		{"redlock-in-five-steps/in-time-after-all", ".holder.who-a", func(g stage) {
