@@ -172,6 +172,16 @@ func TestEachReplyStandsUnderItsCommand(t *testing.T) {
 	r.wantLog("n1> PING", "PONG")
 }
 
+// A command that blocks has no event, and reduced motion keeps the picture at the last one.
+func TestBlockedCommandIsLoggedWithReducedMotion(t *testing.T) {
+	for _, r := range []*harness{newConsole(t, clockJump), newCluster(t, "try-redis", "")} {
+		r.v.SetReducedMotion(true)
+		r.enter("n1", "PING")
+		r.enter("n1", "BLPOP q 0")
+		r.wantLog("n1> PING", "PONG", "n1> BLPOP q 0", r.v.Phrases().Say("viewer.console.blocked"))
+	}
+}
+
 func TestEarlierCommandMakesABranch(t *testing.T) {
 	r := newConsole(t, "first-lock")
 	r.enter("n1", "FLUSHALL")

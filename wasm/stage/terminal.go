@@ -13,7 +13,7 @@ import (
 const maxLogEntries = 200
 
 // terminal is the console's panel beside the picture. Its log is read from the shown run up to the
-// playhead, so Undo, rewinding and links need nothing from it.
+// playhead, so it follows Undo, rewinding and links.
 type terminal struct {
 	view     View
 	phrases  phrase.Catalog
@@ -69,7 +69,7 @@ func (t *terminal) setNotice(text string) {
 }
 
 func (t *terminal) draw() {
-	l, now := t.playback.shown, t.playback.now()
+	l := t.playback.shown
 	if visible := t.opened || l.isEmptyCluster(); !visible || !l.player.Ready() {
 		return
 	}
@@ -77,7 +77,7 @@ func (t *terminal) draw() {
 		t.timeNote = note
 		t.view.SetText(labpart.ConsoleTime, note)
 	}
-	commands := l.commandsUntil(now)
+	commands := l.commandsUntil(l.player.Reached()) // a command that blocks has no step for reduced motion to stay at
 	if source := (logSource{l, l.player.Happened(), len(commands)}); source != t.source {
 		t.source = source
 		t.drawNodes(l)
