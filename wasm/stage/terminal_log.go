@@ -92,7 +92,7 @@ func (r *logReader) nextGoesToAll() bool {
 
 func (r *logReader) read(e *trace.Event) {
 	switch {
-	case e.Kind == trace.Exec && e.Who == trace.Operator && len(e.Cmd) > 0:
+	case rediscli.IsTyped(e):
 		r.readReply(e)
 	case e.Kind == trace.Fault && e.What == trace.WhatCommand && e.Why != "":
 		reason := connectionRefused

@@ -55,7 +55,7 @@ const (
 	AmountHint
 	AmountValue
 	Console
-	ConsoleTitle
+	ConsoleTitle // Deprecated: the terminal's title is fixed.
 	ConsoleLog
 	ConsoleLine
 	ConsoleWait // the notice above the prompt

@@ -157,9 +157,8 @@ func requestOf(msg string) string {
 
 func (b *builder) addDecision(c *client, e *trace.Event) {
 	a := &c.attempt
-	if a.decided { // obtainFence overrules the decision, with an event that repeats the old validity
-		a.values, a.folded = []Value{{Fence, "false"}}, false
-		b.add(c, e, ObtainFence, caption{result: "step.token.late"})
+	if a.decided {
+		b.addLateToken(c, e)
 		return
 	}
 	a.decided = true
@@ -180,9 +179,17 @@ func (b *builder) addDecision(c *client, e *trace.Event) {
 	if a.folded {
 		keys.lead = "step.folded"
 	}
+	// From the third equal failure in a row, an attempt takes no press at all.
 	if keepsFailing := !e.OK && a.folded && a.repeats > 1; !keepsFailing {
 		b.add(c, e, Decide, keys, "n", votes, "need", strconv.Itoa(e.Need), "time", validity)
 	}
+}
+
+// addLateToken adds the waypoint for an attempt's second Decide event, with which obtainFence
+// overrules the first. That event repeats the old validity, which is therefore not shown.
+func (b *builder) addLateToken(c *client, e *trace.Event) {
+	c.attempt.values, c.attempt.folded = []Value{{Fence, "false"}}, false
+	b.add(c, e, ObtainFence, caption{result: "step.token.late"})
 }
 
 func (b *builder) addHold(c *client, e *trace.Event) {

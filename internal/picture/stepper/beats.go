@@ -20,7 +20,7 @@ func (b *builder) addBeat(beat *pacing.Caption, e *trace.Event) {
 	}
 	c, voice := b.clients[beat.Who], beats.Voice{Words: b.phrases}
 	w := Waypoint{Seq: e.Seq, Lead: voice.Say(beat.Lead), Result: voice.Say(beat.Result)}
-	if last := b.last(); last.Seq >= e.Seq { // one event cannot take two presses
+	if last := b.last(); last.Seq >= e.Seq { // one event cannot take two presses, so the earlier result becomes the lead
 		last.Lead, last.Result = last.Result, w.Result
 		return
 	}

@@ -2,8 +2,8 @@ package emptycluster
 
 import (
 	"slices"
-	"strings"
 
+	"lockstep/internal/playground/rediscli"
 	"lockstep/internal/playground/tap"
 	"lockstep/sim/trace"
 	"lockstep/web/truth"
@@ -26,6 +26,7 @@ type Hint struct {
 
 	Key, Client   string // as the visitor has typed them
 	Votes, Quorum int
+	TwoHolders    bool // it is the news that ends a cluster's hints
 
 	Commands  [][]string // each is offered as a button
 	StartOver bool       // that is offered too
@@ -35,10 +36,10 @@ type Hint struct {
 // news of two holders stays until the next command, even if a lock expires before it has been read.
 func Next(events []*trace.Event, happened int, now trace.Time) Hint {
 	lastCommand := happened - 1
-	for lastCommand > 0 && !isTyped(events[lastCommand]) {
+	for lastCommand > 0 && !rediscli.IsTyped(events[lastCommand]) {
 		lastCommand--
 	}
-	if hint := hintAt(events, lastCommand+1, events[lastCommand].T); strings.HasPrefix(hint.Name, "two.") {
+	if hint := hintAt(events, lastCommand+1, events[lastCommand].T); hint.TwoHolders {
 		return hint
 	}
 	return hintAt(events, happened, now)
@@ -95,7 +96,7 @@ func (l *ledger) rival() string {
 	switch clients := l.clients(); {
 	case len(clients) > 1:
 		return clients[1]
-	case l.contested && l.refused != l.leader():
+	case l.refusalStands && l.refused != l.leader():
 		return l.refused
 	case l.leader() == "b":
 		return "a"
@@ -108,7 +109,7 @@ func (l *ledger) onOneNode(n *trace.NodeState) Hint {
 	h, k := Hint{Node: n.ID, Client: l.leader()}, l.keyOn(n.ID)
 	switch {
 	case len(l.grants) > 1:
-		h.Name, h.StartOver = "two.restart", true
+		h.Name, h.TwoHolders, h.StartOver = "two.restart", true, true
 	case n.Down:
 		h.Name = "down"
 	case k == nil && len(l.grants) > 0:
@@ -121,7 +122,7 @@ func (l *ledger) onOneNode(n *trace.NodeState) Hint {
 		return Hint{}
 	case k.Stays:
 		h.Name, h.Commands = "forever", [][]string{{"PEXPIRE", l.key, oneNodeTTL}}
-	case l.contested:
+	case l.refusalStands:
 		h.Name, h.Commands = "refused", l.release(h.Client)
 	default:
 		h.Name, h.Commands = "rival", l.acquire(l.rival(), oneNodeTTL)
@@ -132,7 +133,7 @@ func (l *ledger) onOneNode(n *trace.NodeState) Hint {
 // underSentinel leads from cut replication, through a failover, to a second holder.
 func (l *ledger) underSentinel(future []*trace.Event) Hint {
 	if len(l.grants) > 1 {
-		return Hint{Name: "two.failover"}
+		return Hint{Name: "two.failover", TwoHolders: true}
 	}
 	i := truth.Primary(&l.state)
 	if i < 0 { // REPLICAOF has demoted it
@@ -171,46 +172,60 @@ func (l *ledger) underSentinel(future []*trace.Event) Hint {
 	return h
 }
 
+// firstNodes holds the first node of each kind, or "" if there is none.
+type firstNodes struct {
+	down      trace.NodeID
+	free      trace.NodeID // it has no key, and has granted the client nothing
+	forgetful trace.NodeID // it has lost the client's key
+	held      trace.NodeID // it has the client's key
+}
+
+// classifyNodes sorts the nodes by what they know of a client.
+func (l *ledger) classifyNodes(client string) (first firstNodes) {
+	votes := l.votes(client)
+	for _, n := range slices.Backward(l.state.Nodes) { // an earlier node replaces a later one
+		switch g, empty := l.grantOn(n.ID), l.keyOn(n.ID) == nil; {
+		case n.Down:
+			first.down = n.ID
+		case empty && slices.Contains(votes, n.ID):
+			first.forgetful = n.ID
+		case empty:
+			first.free = n.ID
+		case g != nil && g.client == client:
+			first.held = n.ID
+		}
+	}
+	return first
+}
+
 // byQuorum leads through Redlock by hand, and then through a restart to a second holder.
 func (l *ledger) byQuorum() Hint {
 	leader, rival := l.leader(), l.rival()
-	votes := l.votes(leader)
-	var down, free, forgot, held trace.NodeID // the first node of each kind
-	for _, n := range slices.Backward(l.state.Nodes) {
-		switch g, empty := l.grantOn(n.ID), l.keyOn(n.ID) == nil; {
-		case n.Down:
-			down = n.ID
-		case empty && slices.Contains(votes, n.ID):
-			forgot = n.ID
-		case empty:
-			free = n.ID
-		case g != nil && g.client == leader:
-			held = n.ID
-		}
-	}
-	h := Hint{Client: leader, Votes: len(votes), Quorum: len(l.state.Nodes)/2 + 1}
-	holds, rivalHasAsked := h.Votes >= h.Quorum, l.contested && l.refused != leader && free == ""
+	first := l.classifyNodes(leader)
+	h := Hint{Client: leader, Votes: len(l.votes(leader)), Quorum: len(l.state.Nodes)/2 + 1}
+	holds := h.Votes >= h.Quorum
+	rivalHasAsked := l.refusalStands && l.refused != leader && first.free == ""
 	switch {
 	case len(l.votes(rival)) >= h.Quorum:
-		h.Name, h.StartOver = "two.quorum", true
-	case h.Votes == 0 && free != "":
-		h.Name, h.Node, h.Commands = "majority", free, l.acquire(leader, quorumTTL)
-	case h.Votes == 0 && down != "":
-		h.Name, h.Node = "down", down
-	case !holds && free != "":
-		h.Name, h.Node, h.Commands = "more", free, l.acquire(leader, quorumTTL)
-	case !holds && held == "":
+		h.Name, h.TwoHolders, h.StartOver = "two.quorum", true, true
+	case h.Votes == 0 && first.free != "":
+		h.Name, h.Node, h.Commands = "majority", first.free, l.acquire(leader, quorumTTL)
+	case h.Votes == 0 && first.down != "":
+		h.Name, h.Node = "down", first.down
+	case !holds && first.free != "":
+		h.Name, h.Node, h.Commands = "more", first.free, l.acquire(leader, quorumTTL)
+	case !holds && first.held == "":
 		h.Name, h.StartOver = "split", true
 	case !holds:
 		h.Name, h.Node, h.Commands = "split", tap.EveryNode, l.release(leader)
-	case forgot != "":
-		h.Name, h.Node, h.Commands = "empty", forgot, l.acquire(rival, quorumTTL)
-	case !rivalHasAsked && held != "":
+	case first.forgetful != "":
+		h.Name, h.Node, h.Commands = "empty", first.forgetful, l.acquire(rival, quorumTTL)
+	case !rivalHasAsked && first.held != "":
 		h.Name, h.Node, h.Commands = "quorum", tap.EveryNode, l.acquire(rival, quorumTTL)
-	case down != "":
-		h.Name, h.Node = "quorum.down", down
-	case held != "":
-		h.Name, h.Node = "forget", held
+	case first.down != "":
+		h.Name, h.Node = "quorum.down", first.down
+	case first.held != "":
+		h.Name, h.Node = "forget", first.held
 	}
 	return h
 }

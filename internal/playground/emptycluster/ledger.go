@@ -28,11 +28,11 @@ type ledger struct {
 	state      trace.State
 	now        trace.Time
 
-	grants      []grant                 // neither expired nor released, oldest first
-	withoutNX   map[trace.NodeID]string // the value that another command than SET NX has left there
-	refused     string                  // the last client that found the key taken
-	contested   bool                    // another client has had a grant ever since
-	connections map[trace.NodeID]connection
+	grants        []grant                 // neither expired nor released, oldest first
+	withoutNX     map[trace.NodeID]string // the value that another command than SET NX has left there
+	refused       string                  // the last client that found the key taken
+	refusalStands bool                    // another client has had a grant ever since
+	connections   map[trace.NodeID]connection
 }
 
 // readLedger returns the ledger at a time, after the events up to then. It follows the first key that
@@ -40,7 +40,7 @@ type ledger struct {
 func readLedger(events []*trace.Event, now trace.Time) *ledger {
 	var keys []string
 	for _, e := range events {
-		if isTyped(e) && isSetNX(e.Cmd) && !rediscli.IsError(e.Reply) {
+		if rediscli.IsTyped(e) && isSetNX(e.Cmd) && !rediscli.IsError(e.Reply) {
 			keys = append(keys, e.Cmd[1])
 		}
 	}
@@ -61,7 +61,7 @@ func ledgerOf(key string, events []*trace.Event, now trace.Time) *ledger {
 	}
 	for _, e := range events {
 		l.advance(e.T)
-		if isTyped(e) {
+		if rediscli.IsTyped(e) {
 			l.exec(e)
 		} else {
 			l.state.Apply(e)
@@ -78,10 +78,6 @@ func hasRole(start *trace.Event, role string) bool {
 	return slices.ContainsFunc(start.Nodes, func(n trace.NodeInfo) bool { return n.Role == role })
 }
 
-func isTyped(e *trace.Event) bool {
-	return e.Kind == trace.Exec && e.Who == trace.Operator && len(e.Cmd) > 0
-}
-
 func isSetNX(cmd []string) bool {
 	if len(cmd) < 3 {
 		return false
@@ -94,7 +90,7 @@ func isSetNX(cmd []string) bool {
 func (l *ledger) advance(now trace.Time) {
 	l.now = now
 	l.grants = slices.DeleteFunc(l.grants, func(g grant) bool { return g.until <= now })
-	l.contested = l.contested && slices.ContainsFunc(l.grants, func(g grant) bool { return g.client != l.refused })
+	l.refusalStands = l.refusalStands && slices.ContainsFunc(l.grants, func(g grant) bool { return g.client != l.refused })
 }
 
 // keyOn returns a copy of the lock's key on a node, or nil if it is missing or has expired.
@@ -108,41 +104,50 @@ func (l *ledger) keyOn(node trace.NodeID) *trace.HeldKey {
 
 // exec applies a typed command.
 func (l *ledger) exec(e *trace.Event) {
-	conn, before := l.connections[e.Node], l.keyOn(e.Node)
-	ran, holder := conn.exec(e), l.grantOn(e.Node)
+	before, holder := l.keyOn(e.Node), l.grantOn(e.Node)
+	conn := l.connections[e.Node]
+	ran := conn.exec(e)
 	l.connections[e.Node] = conn
 	l.state.Apply(e)
 	if !slices.ContainsFunc(e.Keys, func(k trace.Key) bool { return k.Name == l.key }) {
 		return
 	}
+
 	after := l.keyOn(e.Node)
-	client, acquires := l.acquirer(ran)
-	sameValue := before != nil && after != nil && before.Value == after.Value
-	if holder != nil && !sameValue {
-		l.revoke(e.Node, holder.client)
-	}
-	switch {
-	case after == nil:
-	case !sameValue && acquires:
-		l.revoke(e.Node, client) // a node that has restarted still counts once
-		l.grants = append(l.grants, grant{e.Node, client, after.Value, l.expiry(e.Node, after)})
-		delete(l.withoutNX, e.Node)
+	client, acquires := l.setNXClient(ran)
+	switch sameValue := before != nil && after != nil && before.Value == after.Value; {
 	case !sameValue:
-		l.withoutNX[e.Node] = after.Value
-	case holder == nil:
-	case before.Dies != after.Dies || before.Stays != after.Stays:
+		if holder != nil {
+			l.revoke(e.Node, holder.client)
+		}
+		if after != nil {
+			l.recordNewValue(e.Node, after, client, acquires)
+		}
+	case holder == nil: // a key without a grant has no one to renew it or to refuse a rival
+	case before.Dies != after.Dies || before.Stays != after.Stays: // a renewal
 		holder.until = l.expiry(e.Node, after)
 	case acquires && client != holder.client:
-		l.refused, l.contested = client, true
+		l.refused, l.refusalStands = client, true
 	}
 	if !acquires {
-		l.releaseLost(e.Node, ran)
+		l.endForgottenGrants(e.Node, ran)
 	}
 }
 
-// acquirer returns the client of the first SET NX on the lock's key, unless another of the commands
+// recordNewValue records that a node's key has changed to k, which is a grant only if SET NX did it.
+func (l *ledger) recordNewValue(node trace.NodeID, k *trace.HeldKey, client string, bySetNX bool) {
+	if !bySetNX {
+		l.withoutNX[node] = k.Value
+		return
+	}
+	l.revoke(node, client) // a node that has restarted still counts once
+	l.grants = append(l.grants, grant{node, client, k.Value, l.expiry(node, k)})
+	delete(l.withoutNX, node)
+}
+
+// setNXClient returns the client of the first SET NX on the lock's key, unless another of the commands
 // that ran with it may have replaced the value.
-func (l *ledger) acquirer(commands [][]string) (client string, ok bool) {
+func (l *ledger) setNXClient(commands [][]string) (client string, ok bool) {
 	for _, cmd := range commands {
 		switch {
 		case isSetNX(cmd):
@@ -159,10 +164,10 @@ func (l *ledger) acquirer(commands [][]string) (client string, ok bool) {
 
 func isRead(cmd []string) bool { return (&run.Action{Verb: run.Command, Args: cmd}).ReadOnly() }
 
-// releaseLost ends the grants that a node has forgotten, if the commands try to release or renew them.
-// That changes no key, but the client learns of its loss. A script's arguments name the client, while
-// a plain DEL or PEXPIRE may be anyone's.
-func (l *ledger) releaseLost(node trace.NodeID, commands [][]string) {
+// endForgottenGrants ends the grants that a node has forgotten, if the commands try to release or
+// renew them. That changes no key, but the client learns of its loss. A script's arguments name the
+// client, while a plain DEL or PEXPIRE may be anyone's.
+func (l *ledger) endForgottenGrants(node trace.NodeID, commands [][]string) {
 	k := l.keyOn(node)
 	for _, cmd := range commands {
 		isScript, afterKey := strings.HasPrefix(strings.ToUpper(cmd[0]), "EVAL"), cmd[slices.Index(cmd, l.key)+1:]

@@ -33,7 +33,7 @@ func (s *Setup) fitShop(ttl, work trace.Duration) {
 	if !s.isShop() {
 		return
 	}
-	original, _ := s.scenario.Compile(nil) // only parameters can fail
+	original, _ := s.scenario.Compile(nil) // a shop has clients, so only parameters can fail
 	atLeast := func(path string, d, minimum trace.Duration) {
 		s.unset(path)
 		if d > minimum {

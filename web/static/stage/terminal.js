@@ -1,4 +1,4 @@
-// The Redis console's terminal: its focus and its buttons. wasm/stage/terminal.go writes its content.
+// The Redis console's terminal: its focus and its buttons. Package wasm/stage writes its content.
 import { find } from "../../lib/dom.js";
 import { onEvent } from "../../lib/events.js";
 import { hasState, sendCommand, stateOf, watchState } from "../../lib/figure.js";
