@@ -39,12 +39,12 @@ viewer.try.two.restart: "Dua klien mendapat kunci yang sama. Nod yang kehilangan
 
 viewer.try.cut: "Hilangkan kunci semasa failover. Mula-mula putuskan replikasi: tekan gunting di antara nod."
 viewer.try.acquire.cut: "Replika tidak lagi menerima penulisan. Peroleh kunci pada induk, sebagai klien {client}."
-viewer.try.copied: "Replika ada salinan, yang kekal selepas failover. Untuk menghilangkan kunci, lepaskan yang ini dahulu."
+viewer.try.copied: "Replika ada salinan, yang kekal selepas failover. Untuk menghilangkan kunci, putuskan replikasi sebelum memperolehnya."
 viewer.try.crash: "Hanya {node} ada kunci ini. Tekan butang kuasanya dalam gambar untuk meranapkannya."
 viewer.try.election: "{node} tidak berfungsi. Lihat sentinel menaikkan replika menjadi induk."
 viewer.try.nobody: "{node} tidak berfungsi, dan sentinel tidak dapat menaikkan replika. Mulakan semula {node}, atau mula dari awal."
 viewer.try.promoted: "{node} kini induk, dan tiada kunci padanya. Peroleh kunci sebagai klien lain."
-viewer.try.alone: "{node} kini tiada replika. Mula semula untuk menghilangkan kunci semasa failover."
+viewer.try.alone: "{node} kini tiada replika. Untuk menghilangkan kunci, mula semula dengan TTL yang lebih panjang daripada failover."
 viewer.try.two.failover: "Dua klien mendapat kunci yang sama sebelum TTL habis. Seterusnya, pilih Lima nod di atas."
 
 viewer.try.majority: "Redlock secara manual: klien {client} memerlukan key pada {need} daripada {of} nod."

@@ -97,6 +97,31 @@ func TestSlowReaderLosesALockInAFailover(t *testing.T) {
 	}
 }
 
+// The release would leave the replica's copy, which then refuses the rival.
+func TestNoReleaseIsOfferedAcrossACut(t *testing.T) {
+	r := newCluster(t, "try-sentinel", "")
+	r.enter("n1", "SET mine x NX EX 60")
+	r.idle(2)
+	r.press("tap", replicationLink)
+	if hint := r.view.html[labpart.ConsoleNext]; strings.Contains(hint, "EVAL") || !strings.Contains(hint, "start-over") {
+		t.Errorf("the hint is %s", hint)
+	}
+	r.press("tap", replicationLink)
+	r.idle(2)
+	r.followHints("copied", "cut")
+}
+
+func TestPictureNamesTheHolderOfALongKey(t *testing.T) {
+	for _, cluster := range []string{"try-redis", "try-sentinel", "try-five-nodes"} {
+		r := newCluster(t, cluster, "")
+		r.enter("n1", "SET lock:invoice:42 worker-1 NX EX 90")
+		r.idle(1)
+		if picture := r.picture(); !strings.Contains(picture, "worker-1<") || !strings.Contains(picture, ">lock:inv") {
+			t.Errorf("%s: the picture is %s", cluster, picture)
+		}
+	}
+}
+
 func TestCutOffReplicaHidesItsExpiredKey(t *testing.T) {
 	r := newCluster(t, "try-sentinel", "")
 	r.enter("n1", "SET mine x PX 2500")

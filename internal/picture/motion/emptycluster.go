@@ -60,38 +60,56 @@ func (f *Frame) keyList(n *trace.NodeState, card box) {
 	if len(keys) == 0 && !n.Down {
 		f.say("muted mid", line.midX(), card.midY()+8, line.w, labels.Say("motion.keys.none"))
 	}
-	onlyKey := len(keys) == 1
-	if lines := int(card.h-keyListMargin) / keyHeight; len(keys) > lines {
+	count := len(keys)
+	if lines := int(card.h-keyListMargin) / keyHeight; count > lines {
 		slices.SortStableFunc(keys, func(a, b trace.HeldKey) int { return cmp.Compare(b.Set, a.Set) })
-		f.say("muted", line.x, card.bottom()-22, line.w, labels.Say("motion.keys.more", "n", strconv.Itoa(len(keys)-lines+1)))
+		f.say("muted", line.x, card.bottom()-22, line.w, labels.Say("motion.keys.more", "n", strconv.Itoa(count-lines+1)))
 		keys = keys[:lines-1]
 	}
+	spare := card.h - keyListMargin - float64(count*keyHeight)
 	for i := range keys {
-		f.listedKey(n, &keys[i], line, onlyKey)
-		line.y += keyHeight
+		height := f.listedKey(n, &keys[i], line, count == 1, spare >= lineHeight)
+		line.y, spare = line.y+height, spare-(height-keyHeight)
 	}
 }
 
-// listedKey draws a key with its value and TTL. On a narrow card, only a lone key has room for the latter.
-func (f *Frame) listedKey(n *trace.NodeState, k *trace.HeldKey, line box, onlyKey bool) {
+// listedKey draws a key with its value and TTL, and returns their height. If mayWrap is set, a long
+// name gets a line of its own. On a narrow card, only a lone key has room for its TTL.
+func (f *Frame) listedKey(n *trace.NodeState, k *trace.HeldKey, line box, onlyKey, mayWrap bool) float64 {
 	f.group("owned "+f.valueColor(k), f.stored(n, k).over(300))
 	defer f.close()
-	width := line.w
-	if !k.Stays && !n.Down {
-		f.meter(box{line.x, line.y + 21, line.w, 4}, ttl(n, k), f.fullTTL(n, k))
-		if line.w >= minKeyWithTTL {
-			width -= keyTTLWidth
-			f.timer("toned end", line.right(), line.y+10, keyTTLWidth+16, "scene.seconds", ttl(n, k))
-		} else if onlyKey {
-			f.timer("toned end", line.right(), line.y+38, line.w, "scene.seconds", ttl(n, k))
-		}
+	name, value := unseen.Escape(k.Name), typedValue(k)
+	countsDown, width, height := !k.Stays && !n.Down, line.w, float64(keyHeight)
+	if countsDown && line.w >= minKeyWithTTL {
+		width -= keyTTLWidth
 	}
-	value := k.Value
-	if text, err := strconv.Unquote(value); err == nil && strings.Contains(value, `\x`) && utf8.ValidString(text) {
-		value = text // the trace escapes Chinese
+	if mayWrap && !f.fits("strong", width, labels.Literal(name+" = "+value)) {
+		name = f.fit("strong", line.w-TextWidth("strong", " ="), labels.Literal(name))
+		f.say("toned strong", line.x, line.y+10, line.w, labels.Literal(name+" ="))
+		line.y, height = line.y+lineHeight, height+lineHeight
+	} else {
+		name = f.fit("strong", max(width*.6, width-pillWidth(value)), labels.Literal(name))
+		value = name + " = " + value
 	}
-	name := f.fit("strong", max(width*.6, width-pillWidth(value)), labels.Literal(unseen.Escape(k.Name)))
-	f.say("toned strong", line.x, line.y+10, width, labels.Literal(name+" = "+unseen.Escape(value)))
+	f.say("toned strong", line.x, line.y+10, width, labels.Literal(value))
+	if !countsDown {
+		return height
+	}
+	f.meter(box{line.x, line.y + 21, line.w, 4}, ttl(n, k), f.fullTTL(n, k))
+	if line.w >= minKeyWithTTL {
+		f.timer("toned end", line.right(), line.y+10, keyTTLWidth+16, "scene.seconds", ttl(n, k))
+	} else if onlyKey {
+		f.timer("toned end", line.right(), line.y+38, line.w, "scene.seconds", ttl(n, k))
+	}
+	return height
+}
+
+// typedValue returns a key's value as it was typed. The trace escapes Chinese.
+func typedValue(k *trace.HeldKey) string {
+	if text, err := strconv.Unquote(k.Value); err == nil && strings.Contains(k.Value, `\x`) && utf8.ValidString(text) {
+		return unseen.Escape(text)
+	}
+	return unseen.Escape(k.Value)
 }
 
 // valueColor returns the class of a key's value. Rival values of one key get the clients' colors in

@@ -160,6 +160,8 @@ func (l *ledger) underSentinel(future []*trace.Event) Hint {
 		h.Name, h.Commands = "empty", l.acquire(l.rival(), sentinelTTL)
 	case !hasReplica:
 		h.Name, h.StartOver = "alone", true
+	case copied && !replicates: // a release would not reach the copy
+		h.Name, h.StartOver = "copied", true
 	case copied:
 		h.Name, h.Commands = "copied", l.release(h.Client)
 	case replicates:
