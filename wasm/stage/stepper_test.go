@@ -128,6 +128,15 @@ func TestCrashBetweenTwoPresses(t *testing.T) {
 	}
 }
 
+func TestBadgeLeavesAFoldedAttempt(t *testing.T) {
+	r := newStepper(t, "redlock-steps", "")
+	for _, node := range []string{"node:n1", "node:n2", "node:n3"} {
+		r.do("tap", node)
+	}
+	r.stepUntil("A runs steps 1 to 3")
+	r.wantWaypoint("A who-a decide B who-b unlock")
+}
+
 func TestPauseAfterTheDecision(t *testing.T) {
 	for name, caption := range map[string]string{
 		"redlock-steps-fencing": "A gets no fencing token in time",

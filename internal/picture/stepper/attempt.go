@@ -54,6 +54,8 @@ func (b *builder) finishPhase(c *client, e *trace.Event) {
 	switch {
 	case c.phase == trace.PhaseGiveBack:
 		b.add(c, e, Release, caption{"beat.releases", "step.released"}, "n", strconv.Itoa(c.deleted))
+	case a.folded && c.phase == trace.PhaseLetGo: // it takes no press, but the client's badge moves on
+		c.block = Unlock
 	case a.folded: // only its decision is shown
 	case c.phase == trace.PhaseAsk && a.parallel:
 		b.add(c, e, AskNodes, caption{"beat.step.ask", "step.replies"}, "n", strconv.Itoa(a.granted))

@@ -27,6 +27,7 @@ function markLines(pane, positions) {
   const listings = all("section", pane);
   const shown = current[0]?.closest("section") ?? listings[0];
   for (const listing of listings) listing.hidden = listing !== shown;
+  if (positions.length === 0) shown.querySelector("ol")?.scrollTo(0, 0); // nobody has started
 }
 
 /** @type {(pane: HTMLElement) => void} Centers the highlighted lines. scrollIntoView would also scroll the page. */
