@@ -62,3 +62,13 @@ func TestTerminalJourney(t *testing.T) {
 		g.wait(`document.activeElement.value === "` + press[1] + `"`)
 	}
 }
+
+func TestClickerWorksFromThePrompt(t *testing.T) {
+	t.Parallel()
+	g := openRoom(t, serve(t), "en/play/failover").presenter
+	g.openMenu(keyboard, "node:n1")
+	g.chooseItem(keyboard, "Run a command…")
+	g.waitPrompt()
+	g.press(kb.PageDown)
+	g.wait(g.part("clock") + `.textContent !== "0.000 s"`)
+}

@@ -37,6 +37,10 @@ func TestWebKitJourney(t *testing.T) {
 	w.waitForText(".sheet-answer", "Stock correct")
 	w.wait(`!document.querySelector(".strips .overlap") && document.activeElement.matches(".strips input")`)
 
+	w.open(f.address + "en/play/try-redis") // without field-sizing, the prompt still grows
+	w.wait(startedJS + ` && (document.activeElement.value || document.execCommand("insertText", false, "PING\nPING\nPING"))`)
+	w.wait(`(e => e.clientHeight > 60 && e.scrollHeight <= e.clientHeight)(document.querySelector(".terminal textarea"))`)
+
 	room := openRoom(t, f, "en/lesson/locks-in-ten-minutes")
 	w.open(f.address + "zh/room/" + room.code)
 	w.wait(startedJS + " && " + followingJS)

@@ -21,7 +21,8 @@ const navigable = "input, svg, [popover], [role=menu], .prompter-notes:focus-vis
  * @returns {string | undefined}
  */
 function actionFor({ key, shiftKey }, target) {
-  if (target.closest(":read-write, select, dialog[open]")) return undefined;
+  const clicksAtPrompt = key.startsWith("Page") && target.matches(".terminal textarea"); // it keeps the focus between commands
+  if (!clicksAtPrompt && target.closest(":read-write, select, dialog[open]")) return undefined;
   if (key.toLowerCase() === "f" && button("wander")?.checkVisibility()) return "wander";
   if (key.toLowerCase() === "f" && role !== "view") return "fullscreen";
   if (key === "Escape" && state.you.driver && inWhatIf() && !target.closest("[popover], [popovertarget]")) return "resume";

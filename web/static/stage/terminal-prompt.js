@@ -4,6 +4,16 @@ import { all } from "../../lib/dom.js";
 const maxRecalled = 200;
 const composingKeyCode = 229; // Safari ends an input method's composition before the keydown
 
+/**
+ * Makes the prompt as tall as its text. Safari lacks `field-sizing`, which does that elsewhere.
+ * @type {(field: HTMLTextAreaElement) => void}
+ */
+function fitText(field) {
+  if (CSS.supports("field-sizing", "content")) return;
+  field.style.height = "";
+  if (field.value) field.style.height = `${field.scrollHeight}px`;
+}
+
 /** @type {(terminal: HTMLElement, form: HTMLFormElement, field: HTMLTextAreaElement) => void} */
 export function setUpPrompt(terminal, form, field) {
   /** @type {string[]} Newest first. Unlike the log, it keeps what was refused, cleared or undone. */
@@ -20,7 +30,10 @@ export function setUpPrompt(terminal, form, field) {
     }
     position = Math.max(0, Math.min(position + step, lines.length - 1));
     field.value = lines[position];
+    fitText(field);
   }
+
+  field.addEventListener("input", () => fitText(field));
 
   field.addEventListener("keydown", (event) => {
     if (event.isComposing || event.keyCode === composingKeyCode || event.shiftKey) return;
@@ -46,6 +59,7 @@ export function setUpPrompt(terminal, form, field) {
     if (event.defaultPrevented) {
       if (field.value.trim()) submitted = [field.value, ...submitted].slice(0, maxRecalled);
       field.value = "";
+      fitText(field);
       position = 0;
     } else {
       event.preventDefault();
