@@ -55,7 +55,7 @@ const (
 	AmountHint
 	AmountValue
 	Console
-	ConsoleTitle // Deprecated: the terminal's title is fixed.
+	ConsoleTitle
 	ConsoleLog
 	ConsoleLine
 	ConsoleWait // the notice above the prompt
