@@ -113,6 +113,7 @@ func TestLeavingAndErasingClearTheMembershipCookie(t *testing.T) {
 	f := serve(t)
 	_, invitation := createClass(t, f.address)
 	b := open(t, "about:blank", phone)
+	b.allowErrors("410") // the page asks for the class's room on joining, and leaving can overtake that
 	restorable := func() int {
 		return eval[int](b, `(r => (r.open("POST", "/en/classwork/restore", false), r.send("{}"), JSON.parse(r.responseText).memberships.length))(new XMLHttpRequest)`)
 	}
