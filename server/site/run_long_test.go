@@ -5,13 +5,15 @@ package site
 import (
 	"testing"
 
+	"lockstep/internal/playground/emptycluster"
 	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/world"
 )
 
-// No built-in scenario opens at time 0, where there is nothing to see.
+// No built-in scenario opens at time 0, where there is nothing to see. An empty cluster has no
+// later moment.
 func TestScenariosOpenAfterTimeZero(t *testing.T) {
 	library, err := scenario.Open(lessons.FS)
 	if err != nil {
@@ -24,8 +26,8 @@ func TestScenariosOpenAfterTimeZero(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if at := keyMoment(events); at == 0 {
-			t.Errorf("%s opens at its beginning", name)
+		if at := keyMoment(events); (at == 0) != emptycluster.Is(&events[0]) {
+			t.Errorf("%s opens at %v", name, at)
 		}
 	}
 }
