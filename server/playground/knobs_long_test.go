@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/coursetest"
 	"lockstep/internal/testing/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/matrix"
@@ -18,7 +19,7 @@ import (
 	"lockstep/sim/world"
 )
 
-// allScenarios returns the built-in scenarios and one row of the matrix.
+// allScenarios returns the built-in scenarios that take parameters, and one row of the matrix.
 func allScenarios(t *testing.T) []*scenario.Scenario {
 	t.Helper()
 	library, err := scenario.Open(lessons.FS)
@@ -26,7 +27,7 @@ func allScenarios(t *testing.T) []*scenario.Scenario {
 		t.Fatal(err)
 	}
 	var list []*scenario.Scenario
-	for _, name := range library.Names() {
+	for _, name := range coursetest.WithClients(library) {
 		s, _ := library.Get(name)
 		list = append(list, s)
 	}

@@ -29,7 +29,7 @@ func TestTextsAndIconsDoNotOverflow(t *testing.T) {
 		events := scenarioEvents(t, name)
 		s, lang := newStory(events), phrase.Languages[i%3]
 		for k, width := range []int{320, 360, 730, 1100} {
-			n := len(events) * (k + 1) / 4
+			n := max(len(events)*(k+1)/4, 1) // an empty cluster has only two events
 			at := events[n-1].T
 			for _, v := range []spacetime.View{s.Follow(spacetime.View{Width: width}, at), s.Fit(spacetime.View{Width: width}), {Width: width, Scale: trace.Second}} {
 				svg := spacetime.Draw(s, n, at, v, spacetime.Options{Words: phrases(t, lang)}).SVG()

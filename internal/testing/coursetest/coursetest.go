@@ -4,6 +4,8 @@ package coursetest
 
 import (
 	"maps"
+	"slices"
+	"strings"
 	"sync"
 	"testing"
 
@@ -35,6 +37,16 @@ func Library(t testing.TB) *scenario.Library {
 		t.Fatal(err)
 	}
 	return l
+}
+
+// WithClients returns the names of a library's scenarios, except the empty clusters, which take
+// neither parameters nor programs.
+func WithClients(library *scenario.Library) []string {
+	return slices.DeleteFunc(slices.Clone(library.Names()), func(name string) bool {
+		s, _ := library.Get(name)
+		_, err := s.Compile(nil)
+		return err != nil && strings.Contains(err.Error(), "has no clients")
+	})
 }
 
 // Phrases returns a copy of a language's catalog.

@@ -5,12 +5,13 @@ package lockpanel
 import (
 	"testing"
 
+	"lockstep/internal/testing/coursetest"
 	"lockstep/internal/testing/testenv"
 )
 
 func TestEveryScenarioHasEvidenceForItsRows(t *testing.T) {
 	f := newFixture(t)
-	for _, name := range testenv.Sample(f.library.Names(), 4) {
+	for _, name := range testenv.Sample(coursetest.WithClients(f.library), 4) {
 		s := f.setup("scenario=" + name)
 		f.checkEvidence(name, s, f.rows(s))
 	}
@@ -18,7 +19,7 @@ func TestEveryScenarioHasEvidenceForItsRows(t *testing.T) {
 
 func TestEveryFieldOfEveryScenarioTakesEffect(t *testing.T) {
 	f := newFixture(t)
-	for _, name := range f.library.Names() {
+	for _, name := range coursetest.WithClients(f.library) {
 		s := f.setup("scenario=" + name)
 		for _, shown := range s.Fields(nil) {
 			field, changed := fieldNamed(shown.Name), s.clone()

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/coursetest"
 	"lockstep/internal/testing/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/because"
@@ -17,11 +18,11 @@ import (
 	"lockstep/web/verdict"
 )
 
-// A program can be put into any scenario, and every event of it can be narrated and drawn.
+// A program can be put into any scenario with clients, and every event of it can be narrated and drawn.
 func TestEveryScenario(t *testing.T) {
 	words := check(lessons.Phrases(lessons.FS, "en"))
 	untranslated := regexp.MustCompile(`\{\w+\}|\b(program|verdict|event|phase|scene)\.[a-z]`)
-	for _, name := range testenv.Sample(library().Names(), 4) {
+	for _, name := range testenv.Sample(coursetest.WithClients(library()), 4) {
 		if library().HasProgram(&run.Run{Scenario: name}) {
 			continue // it expects a request handler
 		}
