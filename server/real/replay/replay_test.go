@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/coursetest"
 	"lockstep/lessons"
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
@@ -90,9 +91,9 @@ func (h *harness) wantAtLeast(minimum counts) {
 	h.t.Logf("not compared: %v", got.skipped)
 }
 
-// lockScenarios returns the scenarios that need no interpreter.
+// lockScenarios returns the scenarios that have clients and need no interpreter.
 func (h *harness) lockScenarios() []string {
-	return slices.DeleteFunc(h.library.Names(), func(name string) bool { return h.library.HasProgram(&run.Run{Scenario: name}) })
+	return slices.DeleteFunc(coursetest.WithClients(h.library), func(name string) bool { return h.library.HasProgram(&run.Run{Scenario: name}) })
 }
 
 // TestScenarios compares every scenario of a built-in lock.
