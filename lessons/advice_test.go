@@ -18,7 +18,6 @@ func TestAdviceIsInEveryLanguage(t *testing.T) {
 		{"run-once", "a tick's key has the date", `digest:\d{4}-\d\d-\d\dT`},
 		{"run-once", "a tick's row has the date", `'digest', '\d{4}-\d\d-\d\dT`},
 		{"run-once", "the default tick has limits", "`claimTick`.* 5 .* 55 .*\n\n.*`context.date`"},
-		{"run-once", "ShedLock holds its lock for the whole TTL", `lockAtLeastFor = "50s", lockAtMostFor = "50s"`},
 		{"run-once", "Go's answer comes before Spring's", `(?s)robfig/cron.*@SchedulerLock`},
 		{"pages/cheat-sheet", "data under the lock's key prevents a quorum", `unable to achieve a quorum.*(store data|menyimpan data|把数据存在)`},
 		{"the-first-lock", "one Redis can be tried", `\(\.\./play/try-redis\)`},
@@ -144,6 +143,16 @@ func TestTheJobsKeyIsNotOfferedForPayments(t *testing.T) {
 			if email.Match(paragraph) && payment.Match(paragraph) {
 				t.Errorf("%s treats a payment like an e-mail: %s", name, paragraph)
 			}
+		}
+	}
+}
+
+// With a shorter hold, a late process repeats the tick. ShedLock refuses one that exceeds the TTL.
+func TestShedLockHoldsForItsWholeTTL(t *testing.T) {
+	const want = `lockAtLeastFor = "50s", lockAtMostFor = "50s"`
+	for _, lang := range phrase.Languages {
+		if text, err := lessons.FS.ReadFile("run-once." + lang + ".md"); !bytes.Contains(text, []byte(want)) {
+			t.Errorf("%s: the lesson lacks %s (error: %v)", lang, want, err)
 		}
 	}
 }
