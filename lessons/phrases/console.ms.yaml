@@ -44,7 +44,7 @@ viewer.try.crash: "Hanya {node} ada kunci ini. Tekan butang kuasanya dalam gamba
 viewer.try.election: "{node} tidak berfungsi. Lihat sentinel menaikkan replika menjadi induk."
 viewer.try.nobody: "{node} tidak berfungsi, dan sentinel tidak dapat menaikkan replika. Mulakan semula {node}, atau mula dari awal."
 viewer.try.promoted: "{node} kini induk, dan tiada kunci padanya. Peroleh kunci sebagai klien lain."
-viewer.try.alone: "{node} kini tiada replika. Untuk menghilangkan kunci, mula semula dengan TTL yang lebih panjang daripada failover."
+viewer.try.alone: "{node} kini tiada replika. Untuk menghilangkan kunci, putuskan replikasi dahulu, dan guna TTL yang melebihi masa failover."
 viewer.try.two.failover: "Dua klien mendapat kunci yang sama sebelum TTL habis. Seterusnya, pilih Lima nod di atas."
 
 viewer.try.majority: "Redlock secara manual: klien {client} memerlukan key pada {need} daripada {of} nod."

@@ -44,7 +44,7 @@ viewer.try.crash: "只有 {node} 上有这把锁。点图中它的电源按钮�
 viewer.try.election: "{node} 已宕机。看哨兵如何把从节点提升为主节点。"
 viewer.try.nobody: "{node} 已宕机，哨兵无法提升从节点。请重启 {node}，或重新开始。"
 viewer.try.promoted: "{node} 现在是主节点，上面没有锁。换一个客户端来加锁。"
-viewer.try.alone: "{node} 现在没有从节点。想看到锁丢失，请重新开始，并让过期时间长于故障转移的耗时。"
+viewer.try.alone: "{node} 现在没有从节点。想看到锁丢失，要先断开复制，并让过期时间长于故障转移的耗时。"
 viewer.try.two.failover: "两个客户端拿到了同一把锁，而且都还没过期。接下来，选择上方的“五个节点”。"
 
 viewer.try.majority: "手动执行红锁：客户端 {client} 要在 {of} 个节点中的 {need} 个上加锁成功。"
