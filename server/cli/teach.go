@@ -171,7 +171,7 @@ func (t *teaching) announce(out io.Writer, data string, s *services) {
 		say("Phones may not reach %s, because this computer has only virtual networks, such as Docker's or a VPN. Join their Wi-Fi or a hotspot, and reload the page.", url)
 	case url != "":
 		say("Phones join at %s, and anyone on this network can reach it. If a phone cannot, allow port %d in your firewall.", url, t.Port)
-	case t.List == nil:
+	case t.OnlyLoopback():
 		say("Phones cannot join, because --addr names only this computer. To let them, use --addr :%d.", t.Port)
 	default:
 		say("Phones cannot join yet, because Lockstep found no network. Join their Wi-Fi or a hotspot and reload the page, or give this computer's address with --public-url.")

@@ -63,8 +63,10 @@ type openRoom struct {
 
 type networkView struct {
 	URL, Former   string // see [laptop.Network]
+	Port          uint16
 	Options       []laptop.Option
 	NeedsWSLSetup bool
+	OnlyLoopback  bool
 	OnlyVirtual   bool
 }
 
@@ -106,8 +108,8 @@ func (p *teachPage) serve(w http.ResponseWriter, r *http.Request) {
 	if p.isInstructor(r) {
 		x.Files = p.laptop.Files.Load()
 		x.Network = &networkView{
-			URL: p.laptop.URL(), Former: p.laptop.Former(), Options: p.laptop.Options(),
-			NeedsWSLSetup: p.laptop.NeedsWSLSetup(), OnlyVirtual: p.laptop.OnlyVirtual(),
+			URL: p.laptop.URL(), Former: p.laptop.Former(), Port: p.laptop.Port, Options: p.laptop.Options(),
+			NeedsWSLSetup: p.laptop.NeedsWSLSetup(), OnlyLoopback: p.laptop.OnlyLoopback(), OnlyVirtual: p.laptop.OnlyVirtual(),
 		}
 	}
 	v := p.layout.view(lang, "teach")

@@ -186,6 +186,32 @@ func TestPageDoubtsAVirtualAddress(t *testing.T) {
 	}
 }
 
+func TestPageSaysWhyPhonesCannotJoin(t *testing.T) {
+	const changeAddr, joinWifi = "with --addr :8080", "Connect it to their Wi-Fi"
+	noNetwork := func() []laptop.Address { return nil }
+	for _, c := range []struct {
+		name   string
+		list   func() []laptop.Address
+		public string
+		want   string
+	}{
+		{name: "on loopback", want: changeAddr},
+		{name: "without a network", list: noNetwork, want: joinWifi},
+		{name: "on loopback, behind a proxy", public: "https://locks.example/"},
+	} {
+		s := newLaptopSite(t, new(remote.Middleware))
+		s.laptop.List = c.list
+		s.laptop.Public = c.public
+		key := s.redeem(t, s.laptop.NewTicket())
+		page := readBody(t, s.send(instructor, "/en/teach", nil, key))
+		for _, advice := range []string{changeAddr, joinWifi} {
+			if shown := strings.Contains(page, advice); shown != (advice == c.want) {
+				t.Errorf("%s: %q shown: %t", c.name, advice, shown)
+			}
+		}
+	}
+}
+
 func TestOnlyTheTicketsBrowserChoosesTheAddress(t *testing.T) {
 	s := newLaptopSite(t, new(remote.Middleware))
 	room, owner := s.openRoom()

@@ -95,6 +95,10 @@ func (n *Network) Choose(url string) bool {
 // NeedsWSLSetup reports whether phones reach the URL only if WSL has been set up for them.
 func (n *Network) NeedsWSLSetup() bool { return n.WSL && len(n.Options()) > 0 }
 
+// OnlyLoopback reports whether the address that the server listens on keeps phones out, whichever
+// network the computer joins.
+func (n *Network) OnlyLoopback() bool { return n.List == nil && n.Public == "" }
+
 // OnlyVirtual reports whether every option is a tunnel, or a bridge without a gateway, which
 // phones may not reach.
 func (n *Network) OnlyVirtual() bool {
