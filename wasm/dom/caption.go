@@ -45,6 +45,6 @@ func (f *figure) addBeatItem() element {
 	}
 	item := f.page.document.Call("createElement", "li")
 	item.Set("className", "beat")
-	captions.Call("append", item)
+	captions.Call("prepend", item) // figure.css hides the items that follow it
 	return f.page.host.register(item)
 }

@@ -7,6 +7,9 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+
+	"lockstep/server/real"
+	"lockstep/server/real/realtest"
 )
 
 // A learner reads the overview, taps a node in the shop, wins a round and drags its fault,
@@ -48,6 +51,34 @@ func TestWebKitJourney(t *testing.T) {
 	room.pressNextUntil(`document.body.hasAttribute("data-poll")`)
 	w.click(".poll-form label")
 	room.presenter.waitRoomText("poll-answered", "1")
+}
+
+func TestWebKitReplacesTheIntroductionOfADemo(t *testing.T) {
+	t.Parallel()
+	_, err := real.Program()
+	realtest.Must(t, err)
+	links := runUntilPrinted(t, `http://\S+#\w+`, 1, "demo", "failover", "--web", "--addr", "127.0.0.1:0")
+	w := startWebKit(t)
+	const introductionShownJS = `document.querySelector(".live-intro").checkVisibility()`
+
+	w.open(links[0])
+	w.wait(liveJS + " && " + introductionShownJS)
+	w.click("#live-next")
+	w.wait(`document.querySelector("#live-headline").textContent`)
+	w.wait("!" + introductionShownJS)
+}
+
+func TestWebKitReplacesTheTitleOfTheConsole(t *testing.T) {
+	t.Parallel()
+	w := startWebKit(t)
+	const titleShownJS = `getComputedStyle(document.querySelector("#console-title")).clipPath === "none"`
+
+	w.open(serve(t).address + "en/play/try-sentinel")
+	w.wait(titleShownJS)
+	w.click(`#stage [data-thing^="link"]`)
+	w.click(`[data-hint="acquire.cut"] + button`)
+	w.waitForText(".terminal-bar", "Time waits")
+	w.wait("!(" + titleShownJS + ")")
 }
 
 // This engine can lay out text correctly and still not paint it, so the test reads pixels.

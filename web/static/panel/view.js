@@ -80,6 +80,7 @@ export function drawRows(lock) {
     button.setAttribute("aria-disabled", String(row !== undefined && !row.run && row.id !== ownRow));
     setText(find("span", button), row?.result ?? pending ?? "");
     setText(find("em", button), row?.wait ?? "");
+    find("i", button)?.toggleAttribute("hidden", !row?.wait); // the wait's label, for a screen reader
     if (row || complete) button.hidden = !row;
     if (!row) continue;
     setText(find("b", button), row.title);
