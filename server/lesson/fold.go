@@ -47,7 +47,10 @@ func (foldParser) Open(_ ast.Node, r text.Reader, _ parser.Context) (ast.Node, p
 	if m == nil {
 		return nil, parser.NoChildren
 	}
-	name, plainTitle, bracketedTitle := m[1], m[2], m[3]
+
+	name := m[1]
+	plainTitle := m[2]
+	bracketedTitle := m[3]
 	f := &fold{
 		name:    string(name),
 		title:   string(plainTitle) + string(bracketedTitle), // at most one is set

@@ -24,7 +24,7 @@ var (
 	errReconnectRate  = &joinError{CloseLater, "Too many reconnections. Retrying shortly."}
 )
 
-// joinRefusals maps the room state's errors to what the page is told.
+// joinRefusals maps the room state's errors to the refusals that the page receives.
 var joinRefusals = map[error]error{
 	roomstate.ErrMembers: errTooManyMembers,
 	roomstate.ErrPeople:  errTooManyPeople,

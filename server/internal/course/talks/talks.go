@@ -58,7 +58,7 @@ type name struct {
 	at   strictyaml.Value
 }
 
-// note is what the presenter says about the named slide.
+// note holds the speaker notes for the named slide.
 type note struct {
 	name
 	say Text

@@ -65,8 +65,14 @@ func (g *generator) isEntry(t target, acquiring []string) bool {
 	})
 	acquires := slices.Contains(acquiring, f.Name) || mapsKeys
 
+	if f.Private {
+		return false
+	}
+	if acquires {
+		return true
+	}
 	isNamedWrapper := t.style == wrapperStyle && t.named && !isAnonymous(f.Name)
-	return !f.Private && (acquires || (isNamedWrapper && f.Locks && t.mayAcquire()))
+	return isNamedWrapper && f.Locks && t.mayAcquire()
 }
 
 // accountsFor reports whether a plan calls a function, or already says why it does not.

@@ -136,11 +136,14 @@ func memberTest(variable string, holder, rival *shape, c *code) string {
 		namesFailure := failureName.Matches(m.Name) && m.Type != "undefined"
 		isStatusValue := c.isConstant(m) || m.Type == "number" && len(m.Text) <= maxStatusDigits
 
+		signalsSuccess := (isBoolean && namesSuccess) || (differs && decisive)
+		signalsFailure := namesFailure || (differs && isBoolean)
+
 		member := variable + m.access()
 		switch {
-		case m.truthy() && ((isBoolean && namesSuccess) || (differs && decisive)):
+		case m.truthy() && signalsSuccess:
 			conditions = append(conditions, member)
-		case !m.truthy() && (namesFailure || (differs && isBoolean)):
+		case !m.truthy() && signalsFailure:
 			conditions = append(conditions, "!"+member)
 		case statusName.Matches(m.Name) && isStatusValue:
 			conditions = append(conditions, member+" === "+m.literal())

@@ -35,7 +35,10 @@ func (s *section) likeness(a *span) likeness {
 		return given
 	}
 	neverWaits := a.value == callbackValue || (a.Returned && a.value == plainValue)
-	if a.Plain || neverWaits || a.File != trace.ProgramFile || !s.covers(a.began) || s.partOfLock(a) {
+	if a.Plain || neverWaits || a.File != trace.ProgramFile {
+		return notWork
+	}
+	if !s.covers(a.began) || s.partOfLock(a) {
 		return notWork
 	}
 
