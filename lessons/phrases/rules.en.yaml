@@ -34,7 +34,7 @@ verdict.ok: "Outcome: ok. Mutual exclusion held and no client got stuck."
 verdict.stuck: "Outcome: stuck. A client could not acquire the lock although no holder was making progress."
 verdict.guarded: "Outcome: guarded. Clients overlapped or a request was rejected."
 verdict.broken: "Outcome: broken. The data is corrupted."
-verdict.incomplete: "Outcome: incomplete. The run reached a limit before the result was known."
+verdict.incomplete: "Outcome: incomplete. The run stopped before the result was known."
 
 outcome.ok: "ok"
 outcome.stuck: "stuck"

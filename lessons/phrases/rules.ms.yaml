@@ -34,7 +34,7 @@ verdict.ok: "Hasil: ok. Pengecualian bersama terpelihara dan tiada klien terseka
 verdict.stuck: "Hasil: tersekat. Klien gagal memperoleh kunci walaupun tiada pemegang yang sedang bekerja."
 verdict.guarded: "Hasil: terlindung. Kerja klien bertindih atau permintaan ditolak."
 verdict.broken: "Hasil: rosak. Data tidak lagi betul."
-verdict.incomplete: "Hasil: tidak lengkap. Larian mencapai had sebelum hasilnya diketahui."
+verdict.incomplete: "Hasil: tidak lengkap. Larian berhenti sebelum hasilnya diketahui."
 
 outcome.ok: "ok"
 outcome.stuck: "tersekat"

@@ -34,7 +34,7 @@ verdict.ok: "结果：正常。互斥成立，没有客户端被长时间阻塞�
 verdict.stuck: "结果：阻塞。没有持有者在执行业务，客户端却获取不到锁。"
 verdict.guarded: "结果：已防护。客户端同时进入了临界区，或有请求被拒绝。"
 verdict.broken: "结果：损坏。数据出现错误。"
-verdict.incomplete: "结果：未完成。运行达到上限，尚无结论。"
+verdict.incomplete: "结果：未完成。运行提前停止，尚无结论。"
 
 outcome.ok: "正常"
 outcome.stuck: "阻塞"

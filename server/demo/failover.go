@@ -79,7 +79,7 @@ func (cfg Config) failover(ctx context.Context, hooks Hooks) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer l.Close()
+	defer l.stop()
 	if hooks.Started != nil {
 		hooks.Started(l.pair.deployment.describe())
 	}

@@ -78,10 +78,13 @@ func newLab(ctx context.Context, kind livepage.Kind) *Lab {
 // connect opens the session. Once the lab is closing, only the End event is passed on.
 func (l *Lab) connect(config live.Config, onEvent func(*trace.Event)) (err error) {
 	config.Tell = func(e *trace.Event) {
-		if l.ctx.Err() == nil || e.Kind == trace.End {
-			l.record(e)
-			onEvent(e)
+		if e.Kind == trace.End {
+			e.Verdict = l.finalVerdict(e.Verdict)
+		} else if l.ctx.Err() != nil {
+			return
 		}
+		l.record(e)
+		onEvent(e)
 	}
 	for i := range config.Clients {
 		config.Clients[i].Lock.NodeTimeout = nodeTimeout
@@ -123,8 +126,34 @@ func (l *Lab) outcome() string {
 	return ""
 }
 
-// Close kills every process that the lab started and returns the verdict.
+// Close kills every process that the lab started and returns the verdict. If the demo has not
+// reached a result, the verdict is [trace.VerdictIncomplete].
 func (l *Lab) Close() (verdict string) {
+	hasOutcome := l.outcome() != ""
+	l.mu.Lock()
+	l.undecided = !hasOutcome && !l.guardRefused
+	l.mu.Unlock()
+
+	l.stop()
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.state.Stopped.Verdict
+}
+
+// finalVerdict corrects the checker's verdict for a demo that was closed early. Closing discards the
+// clients' pending writes, so intact data proves nothing.
+func (l *Lab) finalVerdict(checked string) string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.undecided && checked != trace.VerdictBroken {
+		return trace.VerdictIncomplete
+	}
+	return checked
+}
+
+// stop kills the lab's processes and ends its session. It also cleans up after a failed start.
+func (l *Lab) stop() {
 	l.cancel()
 	l.killServers()
 	l.polling.Wait()
@@ -134,12 +163,12 @@ func (l *Lab) Close() (verdict string) {
 		l.pair.close()
 	}
 
-	if l.session == nil { // the lab failed to start
-		return ""
+	if l.session == nil {
+		return
 	}
 	l.session.Interrupt()
 	l.session.Wait()
-	return l.session.Close().Verdict
+	l.session.Close()
 }
 
 func (l *Lab) killServers() {

@@ -63,11 +63,11 @@ func (cfg Config) FailoverLab(ctx context.Context, fencing bool, onEvent func(*t
 	l.applyChange(&config)
 
 	if err := l.connectManual(config, onEvent); err != nil {
-		l.Close()
+		l.stop()
 		return nil, err
 	}
 	if err := l.pair.start(); err != nil {
-		l.Close()
+		l.stop()
 		return nil, err
 	}
 	l.watch()
@@ -80,7 +80,7 @@ func (cfg Config) deployLab(ctx context.Context, compiled *world.Config) (*Lab, 
 	l := newLab(ctx, livepage.Failover)
 	d, err := deploy(l.ctx, compiled)
 	if err != nil {
-		l.Close()
+		l.stop()
 		return nil, err
 	}
 	l.pair = &replicaPair{lab: l, deployment: d, scenario: compiled, linked: cfg.Linked}

@@ -56,7 +56,7 @@ func RedlockLab(ctx context.Context, library *scenario.Library, ttl trace.Durati
 func (l *Lab) startRedlock(library *scenario.Library, onEvent func(*trace.Event), params []run.Param) (_ *Lab, err error) {
 	defer func() {
 		if err != nil {
-			l.Close()
+			l.stop()
 		}
 	}()
 	base, ok := library.Get("paused-redlock")

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"lockstep/internal/analysis/observation"
+	"lockstep/sim/because"
 	"lockstep/sim/trace"
 )
 
@@ -32,6 +33,8 @@ type labState struct {
 	conclusive    bool // two clients have held the lock, or a key from outside has kept one out
 	answer        int  // the correct option of the prediction, or noAnswer
 	premiseBroken bool // the run left the course that the prediction assumes, before answering it
+	guardRefused  bool // the resource has rejected a request
+	undecided     bool // the lab was closed before the demo had a result
 }
 
 // record adds an event to the feed and to the lab's state.
@@ -88,6 +91,9 @@ func (l *Lab) trackConclusion(e *trace.Event) {
 	keptOutFromOutside := e.Phase == trace.PhaseGaveUp && slices.ContainsFunc(l.state.Nodes, l.hasOutsideKey)
 	if e.Rule == trace.RuleMutualExclusion || keptOutFromOutside {
 		l.conclusive = true
+	}
+	if because.Refusal(e) {
+		l.guardRefused = true
 	}
 
 	if l.answer == noAnswer {

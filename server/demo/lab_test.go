@@ -78,6 +78,58 @@ func TestRedlockLabScript(t *testing.T) {
 	}
 }
 
+func TestDemoClosedEarlyIsIncomplete(t *testing.T) {
+	t.Parallel()
+	twoHolders := func(t *testing.T, l *Lab) {
+		perform(t, l, "A", verbAcquire, verbPauseWrite)
+		eventually(t, "the pause", l.can(verbResume, "A"))
+		perform(t, l, "", verbSkip)
+		eventually(t, "the expiry", func() bool { return l.situation().expired })
+		perform(t, l, "B", verbAcquire)
+		eventually(t, "B to work", l.can(verbWrite, "B"))
+	}
+	bothWrite := func(t *testing.T, l *Lab) {
+		twoHolders(t, l)
+		perform(t, l, "B", verbWrite)
+		eventually(t, "B to finish", l.can(verbAcquire, "B"))
+		perform(t, l, "A", verbResume)
+		eventually(t, "A to finish", l.can(verbAcquire, "A"))
+	}
+	goOn := func(t *testing.T, l *Lab) {
+		bothWrite(t, l)
+		perform(t, l, "B", verbAcquire)
+		eventually(t, "B to work again", l.can(verbWrite, "B"))
+	}
+	for _, c := range []struct {
+		name    string
+		fencing bool
+		steps   func(*testing.T, *Lab)
+		want    string
+	}{
+		{"before the first step", false, func(*testing.T, *Lab) {}, trace.VerdictIncomplete},
+		{"two holders", false, twoHolders, trace.VerdictIncomplete},
+		{"two holders with fencing", true, twoHolders, trace.VerdictIncomplete},
+		{"at the rejection", true, bothWrite, trace.VerdictGuarded},
+		{"after the rejection", true, goOn, trace.VerdictGuarded},
+		{"after the damage", false, goOn, trace.VerdictBroken},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			ctx, interrupt := context.WithCancel(t.Context())
+			defer interrupt()
+			var inTrace string
+			l := openLab(t, func(library *scenario.Library) (*Lab, error) {
+				return RedlockLab(ctx, library, 10*trace.Minute, c.fencing, func(e *trace.Event) { inTrace = e.Verdict })
+			})
+			c.steps(t, l)
+			interrupt()
+			if got := l.Close(); got != c.want || inTrace != c.want {
+				t.Errorf("the verdict is %s, and %s in the trace; want %s", got, inTrace, c.want)
+			}
+		})
+	}
+}
+
 func TestLabControlsItsOwnProcesses(t *testing.T) {
 	t.Parallel()
 	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
