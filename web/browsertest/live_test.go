@@ -23,8 +23,14 @@ import (
 // first n lines that have one.
 func runUntilPrinted(t *testing.T, pattern string, n int, args ...string) (matches []string) {
 	t.Helper()
+	return runUntilPrintedWith(context.Background(), t, pattern, n, args...)
+}
+
+// runUntilPrintedWith is like runUntilPrinted, but also interrupts the command when ctx ends.
+func runUntilPrintedWith(ctx context.Context, t *testing.T, pattern string, n int, args ...string) (matches []string) {
+	t.Helper()
 	needBrowser(t)
-	ctx, cancel := context.WithCancel(context.Background())
+	ctx, cancel := context.WithCancel(ctx)
 	out, in := io.Pipe()
 	status := make(chan int, 1)
 	go func() {
@@ -194,6 +200,22 @@ func TestLiveDemoWithoutARoomHasNothingForAnAudience(t *testing.T) {
 	alone.waitForText("#live-remedy", "To try a remedy")
 	alone.waitInViewport("#live-notes", "#live-remedy")
 	alone.wait(`(notes => notes.scrollHeight <= notes.clientHeight)(document.querySelector(".prompter-notes"))`)
+}
+
+func TestInterruptedDemoNoLongerSaysLive(t *testing.T) {
+	t.Parallel()
+	_, err := real.Program()
+	realtest.Must(t, err)
+	ctx, interrupt := context.WithCancel(context.Background())
+	defer interrupt()
+	links := runUntilPrintedWith(ctx, t, `http://\S+#\w+`, 1, "demo", "redlock", "--web", "--addr", "127.0.0.1:0")
+	b := open(t, links[0], laptopScreen)
+	b.waitAcrossReloads(liveJS)
+	const showsStatus = `document.getElementById("live-status").checkVisibility()`
+	b.wait(showsStatus)
+
+	interrupt()
+	b.wait(`document.body.dataset.status === "reconnecting" && !` + showsStatus)
 }
 
 func TestStandaloneDemoEndsAtItsConclusion(t *testing.T) {

@@ -1,10 +1,10 @@
 // A live room: a sandbox, a demo or a live session. The WebAssembly viewer draws its picture and
 // its events. This module passes the server's frames to live-panel.js and live-timeline.js, and
-// sends the commands of whoever has control.
+// sends the commands of the participant who has control.
 import { onEvent } from "../../lib/events.js";
 import { hasState, stateOf, watchState } from "../../lib/figure.js";
 import { asksPrediction, inDemo, offeredDemo } from "./demo.js";
-import { stage } from "./dom.js";
+import { show, stage } from "./dom.js";
 import {
   drawConclusion,
   drawPanel,
@@ -92,6 +92,11 @@ function receive(frame) {
   }
 }
 
+/** Without a connection, the page cannot know that the system is still live. */
+function drawConnection() {
+  show(livePart("status"), state.status === "open");
+}
+
 /** @param {string} thing an object of the picture */
 async function openMenu(thing) {
   const response = await request(`menu?of=${encodeURIComponent(thing)}`);
@@ -157,6 +162,7 @@ function connectRecordingPicker() {
 if (stateOf(stage).live) {
   onBinary(receive);
   onChange(offerTaps);
+  onChange(drawConnection);
   lockstepViewer.onStart(() => {
     resync(); // frames that arrived while the viewer was loading are stale or incomplete
     new ResizeObserver(redrawPicture).observe(livePart("picture"));
