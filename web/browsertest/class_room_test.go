@@ -120,6 +120,30 @@ func TestExerciseInARoom(t *testing.T) {
 	viewer.wait(`document.querySelectorAll("#` + question + ` input")[1].checked`)
 }
 
+func TestFailedSubmissionStaysWithItsTask(t *testing.T) {
+	t.Parallel()
+	c := openRoom(t, serveWithPrefix(t, "/locks/"), "en/lesson/releasing-safely")
+	presenter, viewer := c.presenter.tab, c.join(t, "en", desktop)
+	const status = `document.querySelector(".task-workspace [role=status]").textContent`
+	eval[bool](viewer.tab, `(lockstepProgress.classes.post = () => new Promise((_, reject) => {
+		window.failSubmission = () => reject(new Error("failed", { cause: "Not submitted." }));
+	}), true)`)
+
+	assignTask(presenter, classExercise)
+	checkInRoom(viewer.tab, ownSolutionJS)
+	viewer.wait(`Boolean(window.failSubmission)`)
+	c.presenter.clickRoomButton("task-end")
+	assignTask(presenter, "releasing-safely/right-release")
+	viewer.wait(`Boolean(` + taskPageJS + `?.querySelector('[name="lock.release"]'))`)
+
+	eval[bool](viewer.tab, `(failSubmission(), true)`)
+	c.presenter.clickRoomButton("predict") // a change in the room redraws the status
+	viewer.wait(`document.querySelector(".poll input")?.checkVisibility()`)
+	if got := eval[string](viewer.tab, status); got == "Not submitted." {
+		t.Errorf("the next task says %q", got)
+	}
+}
+
 func TestProjectorOpensOnTheWholeChartAndNoCorrectLine(t *testing.T) {
 	t.Parallel()
 	c := openRoom(t, serve(t), "en/lesson/rate-limiting")

@@ -96,12 +96,13 @@ let lastSubmission = Promise.resolve();
 
 /** @param {boolean} [offer] Whether the presenter may show the attempt's run. */
 function submit(offer) {
-  const { name, attempt } = current;
+  const assignment = current;
+  const { name, attempt } = assignment;
   const request = { task: name, source: attempt?.source, link: attempt?.run, offer };
   lastSubmission = lastSubmission.then(async () => {
     /** @type {Task | undefined} */
     const reply = await lockstepProgress.classes.post(endpoint, request).catch(({ cause }) => {
-      current.error = cause ?? say("room.task.offline");
+      assignment.error = cause ?? say("room.task.offline");
     });
     if (name !== current.name) return;
 
