@@ -28,7 +28,7 @@ type limitError struct {
 	message string
 }
 
-// markdownUsage is what a file's text and the texts in its blocks have used of the limits.
+// markdownUsage counts a file's use of the limits, including the texts in its blocks.
 type markdownUsage struct {
 	tableCells     int
 	referenceBytes int

@@ -6,7 +6,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// A ScriptPane is what the JavaScript listing shows at a waypoint. That listing has the service that
+// A ScriptPane is the state of the JavaScript listing at a waypoint. That listing has the service that
 // calls the lock too, so a client can stand at two lines: at "await acquire(…)", and inside acquire.
 type ScriptPane struct {
 	Traits    []Trait

@@ -173,7 +173,7 @@ func (c comparedRun) program(t *testing.T, events []*trace.Event) string {
 	return settings + string(helpers) + listed + "await main();\n"
 }
 
-// A result is what the two versions must agree on.
+// A result holds the outputs on which the two versions must agree.
 type result struct {
 	decisions string
 	requests  string // the reads and writes, with their tokens and outcomes

@@ -65,7 +65,7 @@ const (
 	NeedlessOption                      // an option changes only how redis-cli connects or prints
 )
 
-// A Paste is what a text holds, in the order of its lines.
+// A Paste lists the commands and omissions of a text, in the order of its lines.
 type Paste struct {
 	Commands  []Command
 	Omissions []Omission

@@ -6,8 +6,8 @@ import (
 	"unicode"
 )
 
-// A look is what a text resembles. Redis's syntax cannot tell, because "Del door only if it is yours." is a
-// valid command that deletes six keys.
+// A look classifies a text as prose, code or a command. Redis's syntax cannot tell them apart, because
+// "Del door only if it is yours." is a valid command that deletes six keys.
 type look int
 
 const (
@@ -57,7 +57,8 @@ func hasProse(name string, words []string) bool {
 		isValue := i > 0 && (storesValues || name == "PUBLISH") // as in "SET name 张三"
 		isPunctuated := strings.ContainsAny(word[len(word)-1:], ".,:;!?") || strings.ContainsAny(word, "'，。：；！？、（）—")
 		isPlaceholder := word[0] == '<' || (word[0] == '[' && strings.Contains(strings.Join(words[i:], ""), "]"))
-		if isPunctuated || isPlaceholder || hasFunctionWord(word) || (hasChineseWord(word) && !isValue) {
+		isChineseProse := hasChineseWord(word) && !isValue
+		if isPunctuated || isPlaceholder || hasFunctionWord(word) || isChineseProse {
 			return true
 		}
 	}

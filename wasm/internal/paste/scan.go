@@ -20,7 +20,7 @@ const (
 	inShell          // such as "$ redis-cli GET job"
 )
 
-// A line is what one line of a text says, with the lines that its quotes span.
+// A line is one scanned line of a text, joined with any further lines that its quotes span.
 type line struct {
 	number int
 	text   string // as an [Omission] quotes it

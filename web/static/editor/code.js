@@ -1,5 +1,5 @@
-// The code in the page's editors, and its copies in the browser's storage. The draft is what the
-// learner has typed. Reset, the solution and a shared link change the editor, but leave the draft.
+// The code in the page's editors, and its copies in the browser's storage. The draft holds the
+// learner's own edits. Reset, the solution and a shared link change the editor, but not the draft.
 import { byId } from "../../lib/dom.js";
 import { codeKey, readLocal, writeLocal } from "../../lib/saved.js";
 import { intent, isHandler, page } from "./page.js";

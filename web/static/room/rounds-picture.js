@@ -26,7 +26,7 @@ function update() {
   const reconnected = wasOffline && state.status === "open";
   wasOffline = state.status !== "open";
 
-  // A viewer who explores, and whoever has control, may be ahead of the room's run.
+  // A participant who explores or has control may be ahead of the room's run.
   const leadsPicture =
     (state.exploring && lockstepViewer.started()) || (state.you.driver && hasPicture());
   if (hasState(stage, "failed")) setPicture(false);
