@@ -214,6 +214,7 @@ func TestInterruptedDemoNoLongerSaysLive(t *testing.T) {
 	const showsStatus = `document.getElementById("live-status").checkVisibility()`
 	b.wait(showsStatus)
 
+	b.allowErrors("WebSocket connection to", "net::ERR_")
 	interrupt()
 	b.wait(`document.body.dataset.status === "reconnecting" && !` + showsStatus)
 }
