@@ -36,6 +36,19 @@ func checkInRoom(viewer *tab, source string) {
 	viewer.press(kb.Enter, chromedp.ModifierCtrl)
 }
 
+// stopPollingForGrade leaves a page's next poll for a failed run's grade unsent. If the room left the
+// run during a poll, the server would refuse it, and the browser would log an error.
+func stopPollingForGrade(b *tab) {
+	b.t.Helper()
+	eval[bool](b, `(send => (window.fetch = (url, ...rest) => {
+		if (!String(url).includes("/task/grade")) return send(url, ...rest);
+		window.fetch = send;
+		window.gradePollStopped = true;
+		return new Promise(() => {});
+	}, true))(window.fetch.bind(window))`)
+	b.wait(`window.gradePollStopped === true`)
+}
+
 const ownSolutionJS = `page.getElementById("program").dataset.solution + "// mine"`
 
 // solveExerciseInClass has a room's viewer join a new class, then solve an exercise that
@@ -100,6 +113,7 @@ func TestExerciseInARoom(t *testing.T) {
 			t.Errorf("accessibility: %v", found)
 		}
 	}
+	stopPollingForGrade(presenter.tab)
 	c.presenter.clickRoomButton("task-back")
 	viewer.wait(taskPageJS + `?.querySelector(".program-source").shadowRoot.textContent.includes("// offered")`)
 	c.presenter.clickRoomButton("task-end")
