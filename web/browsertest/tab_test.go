@@ -313,6 +313,12 @@ func (b *tab) describe() string {
 		paints: await new Promise(done => { requestAnimationFrame(() => done(true)); setTimeout(done, 3000, false); }),
 		body: {...document.body?.dataset},
 		players: Object.fromEntries([...document.querySelectorAll("#stage, figure.player[data-mode]")].map(e => [e.id, {...e.dataset}])),
+		frames: [...document.querySelectorAll("iframe")].map(frame => ({
+			top: frame.getBoundingClientRect().top,
+			height: frame.offsetHeight,
+			scrolled: frame.contentDocument?.scrollingElement?.scrollTop,
+			stage: {...frame.contentDocument?.getElementById("stage")?.dataset},
+		})),
 		status: document.querySelector("#stage [data-part=status]")?.textContent,
 		upcoming: document.querySelector("[data-room-part=upcoming]")?.textContent,
 	}, (key, value) => typeof value === "string" ? value.slice(0, 200) : value))()`, chromedp.EvalAwaitPromise, b.inContext))
