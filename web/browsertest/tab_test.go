@@ -124,7 +124,11 @@ func (b *tab) release() {
 	}
 	ctx, cancel := withTimeout(b.ctx)
 	defer cancel()
-	actions := []chromedp.Action[chromedp.Void]{command(animation.SetPlaybackRate, animation.SetPlaybackRateParams{PlaybackRate: 1})}
+	actions := []chromedp.Action[chromedp.Void]{
+		// What a script stores while its page closes can arrive after the erasure.
+		command(emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true}),
+		command(animation.SetPlaybackRate, animation.SetPlaybackRateParams{PlaybackRate: 1}),
+	}
 	for _, id := range b.scripts {
 		actions = append(actions, command(page.RemoveScriptToEvaluateOnNewDocument, page.RemoveScriptToEvaluateOnNewDocumentParams{Identifier: id}))
 	}
