@@ -4,6 +4,7 @@ package browsertest
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 )
 
@@ -43,6 +44,28 @@ func TestAnsweringTheVisibleQuestionsFinishesPartOne(t *testing.T) {
 	b.follow("#part-score a[href*=completion]")
 	b.waitForText("[data-total=lessons]", fmt.Sprintf("%d / %[1]d", lessons))
 	b.waitForText("[data-total=questions]", fmt.Sprintf("%d / %d", answered, answered+skipped))
+}
+
+func TestAShortLessonIsNotFinishedBesideAnOpenQuestion(t *testing.T) {
+	t.Parallel()
+	address := serveWithPrefix(t, "/", "--data", "testdata/short").address + "en/lesson/"
+	for _, slug := range []string{"one-prediction", "two-quizzes"} {
+		t.Run(slug, func(t *testing.T) {
+			b := open(t, address+slug, screen{width: 1366, height: 1600, reducedMotion: true})
+			b.waitLessonReady()
+			b.waitInViewport("#part-score-title")
+
+			for _, id := range eval[[]string](b, `[...document.querySelectorAll(".quiz, .predict")].map(block => block.id)`) {
+				b.waitPaint()
+				if title := b.texts("#part-score-title")[0]; strings.Contains(title, "finished") {
+					t.Errorf("before %s is answered, the title is %q, want the score's", id, title)
+				}
+				eval[bool](b, fmt.Sprintf(`document.querySelector("#%s input").click(), document.querySelector("#%[1]s [data-do=check]")?.click(), true`, id))
+				b.wait(fmt.Sprintf(`document.querySelector("#%s[data-answered]")`, id))
+			}
+			b.waitForText("#part-score-title", "You have finished")
+		})
+	}
 }
 
 func TestALessonEndsWithWhatIsStillOpen(t *testing.T) {

@@ -1,6 +1,6 @@
 // Fills in the panel below the last lesson of a part: the score, what is finished, and the topics
 // to review. Its markup is in web/templates/lesson/score.html.
-import { byId, create, find, setText, showCount } from "../../lib/dom.js";
+import { all, byId, create, find, setText, showCount } from "../../lib/dom.js";
 import { onProgress } from "../../lib/events.js";
 import { lessonKey, readLocal } from "../../lib/saved.js";
 import { gradeLesson } from "./grade.js";
@@ -11,7 +11,15 @@ const panel = byId("part-score");
 /** @type {Lesson[]} The part's lessons. The last one is this page's. */
 const lessons = JSON.parse(panel.dataset.lessons ?? "[]");
 const courseSlugs = panel.dataset.course?.split("/").filter(Boolean) ?? [];
-let panelIsInView = false;
+/** The element that shows each question of this page, by id. A prediction is in its scene's figure. */
+const places = new Map(
+  all("[data-block=quiz], [data-block=predict]").map(({ id, dataset }) => [
+    id,
+    byId(dataset.scene ?? id),
+  ]),
+);
+/** @type {Set<Element | undefined>} Those of the panel and the places that are on screen. */
+const inView = new Set();
 
 /** @param {string} name */
 const field = (name) => /** @type {HTMLElement} */ (find(`[data-score=${name}]`, panel));
@@ -87,14 +95,26 @@ function showReview(questions) {
   field("perfect").hidden = !isPerfect;
 }
 
-function render() {
-  // Reaching the panel completes this lesson, if the part's other lessons are completed.
-  const othersAreFinished = !lessons.slice(0, -1).some(({ slug }) => isUnfinished(slug));
-  if (panelIsInView && othersAreFinished) lockstepProgress.completeLesson();
+/**
+ * Reports whether the reader is at the panel, and has answered or scrolled past each question.
+ * A short lesson shows its panel beside questions that the reader has yet to try.
+ * @param {GradedQuestion[]} questions This page's.
+ */
+function hasReachedEnd(questions) {
+  const open = questions.filter(({ result }) => result === "open");
+  return inView.has(panel) && !open.some(({ id }) => inView.has(places.get(id)));
+}
 
+function render() {
   const questionsByLesson = lessons.map(gradeLesson);
+  const ownQuestions = questionsByLesson.at(-1) ?? [];
+
+  // Reaching the end completes this lesson, if the part's other lessons are completed.
+  const othersAreFinished = !lessons.slice(0, -1).some(({ slug }) => isUnfinished(slug));
+  if (othersAreFinished && hasReachedEnd(ownQuestions)) lockstepProgress.completeLesson();
+
   const questions = questionsByLesson.flat();
-  field("lesson").textContent = formatScore(questionsByLesson.at(-1) ?? []);
+  field("lesson").textContent = formatScore(ownQuestions);
   field("part").textContent = formatScore(questions);
 
   const unfinished = lessons.filter(({ slug }) => isUnfinished(slug));
@@ -106,7 +126,12 @@ function render() {
 
 render();
 onProgress(render);
-new IntersectionObserver((entries) => {
-  panelIsInView = entries[entries.length - 1].isIntersecting;
+
+const observer = new IntersectionObserver((entries) => {
+  for (const { target, isIntersecting } of entries) {
+    if (isIntersecting) inView.add(target);
+    else inView.delete(target);
+  }
   render();
-}).observe(panel);
+});
+for (const element of [panel, ...places.values()]) observer.observe(element);
