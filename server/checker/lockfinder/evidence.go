@@ -81,6 +81,8 @@ var (
 	scriptCall = newPattern(`(?i)lua\(|\.eval(sha)?\(|(client|redis)\.(take|acquire|try)\w*lock\(`,
 		"lua(", ".eval", "client.take", "client.acquire", "client.try", "redis.take", "redis.acquire", "redis.try")
 
+	// awaitedRead matches the first step of a lock that tests its key and then sets it, on any client.
+	awaitedRead = regexp.MustCompile(`await [\w$.#]+\.(get|exists)(Async)?\(`)
 	// redisWrite matches a write through a client that is named after Redis.
 	redisWrite = regexp.MustCompile(`(?i)(redis|valkey)\w*\.p?set`)
 
@@ -203,13 +205,17 @@ func (c *code) releasesConditionalWrite(writes []int, deleters map[*declaration]
 
 // locksWithPlainWrite reports whether one of the writes seems to acquire a lock: its function speaks of
 // a lock and releases it, or has a name such as acquireLock() in a file with the signs of a release. A
-// bare acquire() must use Redis itself, because a pool of connections has one too.
+// pool of connections has a bare acquire() too, so that function must also test a key or name Redis.
 func (c *code) locksWithPlainWrite(writes []int, deleters map[*declaration]bool) bool {
 	if c.anyFunction(writes, func(d *declaration) bool { return c.namesLock(d) && c.releases(d, deleters) }) {
 		return true
 	}
 	isNamedAcquire := func(d *declaration) bool {
-		return namesAcquire(d.name) && (namesLock(d.name) || redisWrite.MatchString(c.textOf(d)))
+		if !namesAcquire(d.name) {
+			return false
+		}
+		text := c.textOf(d)
+		return namesLock(d.name) || awaitedRead.MatchString(text) || redisWrite.MatchString(text)
 	}
 	return c.anyFunction(writes, isNamedAcquire) && releaseStep.MatchString(c.text)
 }

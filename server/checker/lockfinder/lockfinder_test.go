@@ -61,6 +61,8 @@ func TestEvidence(t *testing.T) {
 		"check-then.js": {"async function f() { if (await redis.get('lock')) return; await redis.set('lock', 1); try { await job() } finally { await redis.del('lock') } }", Suspected},
 		"service.ts":    {"class A { async acquireLock(k) { return !await this.cacheService.exists(k) && this.cacheService.set(k, 1) }\n release(k) { this.cacheService.del(k) } }", Suspected},
 		"race.js":       {"export async function acquire(redis, k) { return !await redis.get(k) && redis.set(k, 1) }\nexport const release = (redis, k) => redis.del(k)", Suspected},
+		"client.js":     {"const client = new Redis()\nexport async function acquire(k) { if (await client.get(k)) return false; await client.set(k, 1); return true }\nexport const release = (k) => client.del(k)", Suspected},
+		"metered.js":    {"const stats = new Redis()\nexport async function acquire() { await stats.incr('open') }\nexport const release = () => stats.decr('open')", none},
 		"pool.js":       {"export function acquire(id) { busy.set(id, new Redis()) }\nexport const release = (id) => busy.delete(id)", none},
 		"field.js":      {"export const acquireLock = (r, k) => r.call('HSETEX', 'locks', 'FNX', 'PX', 500, 'FIELDS', 1, k, 1)", Definition},
 		"request.js":    {"export default (redis, res) => { redis.set('k', 'LOCKED'); res.on('finish', () => redis.expire('k', 0)) }", Suspected},
