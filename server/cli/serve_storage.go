@@ -83,7 +83,10 @@ func (s *storage) ready() error {
 
 // metric shows whether writes to the database are failing, as on a full disk.
 func (s *storage) metric() prometheus.Collector {
-	options := prometheus.GaugeOpts{Name: "lockstep_data_folder_unwritable", Help: "1 while writes to the database in the data folder fail, otherwise 0."}
+	options := prometheus.GaugeOpts{
+		Name: "lockstep_data_folder_unwritable",
+		Help: "1 while writes to the database in the data folder fail, otherwise 0.",
+	}
 	return prometheus.NewGaugeFunc(options, func() float64 {
 		if s.db != nil && s.db.Err() != nil {
 			return 1

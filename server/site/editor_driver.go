@@ -66,7 +66,8 @@ func (pr *programRunner) linkedDriver(r *http.Request, linked *run.Run, known st
 		return nil
 	}
 	if source != known && pr.checks != nil {
-		generated, err := pr.checks.Prepare(r.Context(), exploreapi.Job{RemoteAddr: r.RemoteAddr, Program: program, Permits: exercise.PermitsOf(pr.library, linked)})
+		job := exploreapi.Job{RemoteAddr: r.RemoteAddr, Program: program, Permits: exercise.PermitsOf(pr.library, linked)}
+		generated, err := pr.checks.Prepare(r.Context(), job)
 		if err == nil && generated.Source == source {
 			return describeDriver(pr.phrases[langOf(r)], generated, "")
 		}
@@ -87,7 +88,8 @@ func (pr *programRunner) refusalNotes(r *http.Request, x *editorView, job explor
 	if err != nil {
 		return nil
 	}
-	result, err := exercise.Play(newPlayer(r.Context(), pr.library, pr.runs), pr.withCluster(r.Context(), exercise.WithProgram(x.base, prepared.Program)))
+	driven := pr.withCluster(r.Context(), exercise.WithProgram(x.base, prepared.Program))
+	result, err := exercise.Play(newPlayer(r.Context(), pr.library, pr.runs), driven)
 	if err != nil {
 		return nil
 	}

@@ -14,7 +14,7 @@ const instructorOnly classes.Refusal = "instructor"
 // An instructorGate decides who may open a room, create a class or read a private talk.
 //
 // A hosted server admits everyone, unless it has an instructor token. lockstep teach listens on the
-// learners' network, so it admits only the browser that has redeemed a ticket, and whoever has the token.
+// learners' network, so it admits only a browser that has redeemed a ticket or has the token.
 type instructorGate struct {
 	laptop   *teachmode.Laptop // nil except under lockstep teach
 	tokens   *roomserver.TokenGate

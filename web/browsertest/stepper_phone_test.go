@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// A stepperLayout is what a reader sees of the stepper at one step. Lengths are in CSS pixels.
+// A stepperLayout describes the visible part of the stepper at one step. Lengths are in CSS pixels.
 type stepperLayout struct {
 	Boxes        string  // of the picture and the Step button
 	PictureWidth float64 // as it is drawn, without any empty space beside it

@@ -66,7 +66,9 @@ func (g *generator) driveAll(targets []target) (driven []*candidate, complete bo
 // It may still have sent the key's name as a token, because the search also tries the arguments swapped.
 // For a pair that got no release, it returns the functions that [generator.learnRelease] chose from.
 func (g *generator) releasesThatMissKey(c *candidate) (releases []*outline.Function) {
-	if c.style != pairStyle || c.refusal != nil || !c.held || c.released || c.usedKey {
+	isUsablePair := c.style == pairStyle && c.refusal == nil
+	missesKey := c.held && !c.released && !c.usedKey
+	if !isUsablePair || !missesKey {
 		return nil
 	}
 	if c.release.function != nil {

@@ -14,7 +14,13 @@ var (
 		waiter, staleHolder, expiredKey, fencingTokens, knownLimits,
 	}
 	lockRequirements = []requirements.ID{
-		requirements.MajorityQuorum, requirements.CrashRecovery, requirements.OwnerOnlyRelease, requirements.OwnerOnlyRenewal, requirements.ValidityCheck, requirements.FailedAttemptCleanup, requirements.FencingOrder,
+		requirements.MajorityQuorum,
+		requirements.CrashRecovery,
+		requirements.OwnerOnlyRelease,
+		requirements.OwnerOnlyRenewal,
+		requirements.ValidityCheck,
+		requirements.FailedAttemptCleanup,
+		requirements.FencingOrder,
 	}
 )
 

@@ -21,9 +21,17 @@ func (h *playedRun) judgeDeadWatchdog(s *section) []result {
 	case !tried:
 		return nil
 	case r.skipped != nil:
-		return []result{r, skip(requirements.OwnerOnlyRenewal, r.skipped.Reason), skip(requirements.RenewalStops, r.skipped.Reason)}
+		return []result{
+			r,
+			skip(requirements.OwnerOnlyRenewal, r.skipped.Reason),
+			skip(requirements.RenewalStops, r.skipped.Reason),
+		}
 	}
-	return []result{r, causedBy(requirements.OwnerOnlyRenewal, requirements.TimelyRenewal), causedBy(requirements.RenewalStops, requirements.TimelyRenewal)}
+	return []result{
+		r,
+		causedBy(requirements.OwnerOnlyRenewal, requirements.TimelyRenewal),
+		causedBy(requirements.RenewalStops, requirements.TimelyRenewal),
+	}
 }
 
 // judgeStrayRenewal looks for a command that may be a renewal with wrong arguments. It is certain to be

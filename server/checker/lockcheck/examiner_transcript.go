@@ -35,7 +35,13 @@ type line struct {
 
 // shownToEnd lists the requirements whose transcript goes on after the mistake, to show its effect.
 var shownToEnd = []requirements.ID{
-	requirements.CrashRecovery, requirements.FailedAttemptCleanup, requirements.HoldUntilDone, requirements.ReleaseAfterWork, requirements.ReleaseOnError, requirements.RenewalStops, requirements.TimelyRenewal,
+	requirements.CrashRecovery,
+	requirements.FailedAttemptCleanup,
+	requirements.HoldUntilDone,
+	requirements.ReleaseAfterWork,
+	requirements.ReleaseOnError,
+	requirements.RenewalStops,
+	requirements.TimelyRenewal,
 }
 
 // transcript returns the commands and faults that lead to a finding.

@@ -99,7 +99,11 @@ func (c *checker) probeRenewal() []result {
 
 // skipRenewal leaves the requirements about renewal unchecked.
 func skipRenewal(reason Text) []result {
-	return []result{skip(requirements.TimelyRenewal, reason), skip(requirements.RenewalStops, reason), skip(requirements.OwnerOnlyRenewal, reason)}
+	return []result{
+		skip(requirements.TimelyRenewal, reason),
+		skip(requirements.RenewalStops, reason),
+		skip(requirements.OwnerOnlyRenewal, reason),
+	}
 }
 
 // hasWatchdog reports whether long work ends, and A uses its lock in the meantime.

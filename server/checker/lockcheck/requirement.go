@@ -25,7 +25,10 @@ type requirement struct {
 var table = []requirement{
 	{
 		id: requirements.MutualExclusion, severity: Error, lesson: "the-first-lock", fundamental: true,
-		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, leaseEnd, staggeredLeases, secondReader, overlappingCalls, halfOfNodes, crashes, endOfWork, busyLocks},
+		probes: []*probe{
+			clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, leaseEnd,
+			staggeredLeases, secondReader, overlappingCalls, halfOfNodes, crashes, endOfWork, busyLocks,
+		},
 	},
 	{
 		id: requirements.MajorityQuorum, severity: Error, lesson: "redlock-in-five-steps",
@@ -53,7 +56,10 @@ var table = []requirement{
 	},
 	{
 		id: requirements.UniqueToken, severity: Error, lesson: "releasing-safely",
-		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, secondReader, overlappingCalls, halfOfNodes, crashes, staleHolder, lateCall},
+		probes: []*probe{
+			clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, secondReader,
+			overlappingCalls, halfOfNodes, crashes, staleHolder, lateCall,
+		},
 	},
 	{
 		id: requirements.TimelyRenewal, severity: Error, lesson: "the-watchdog",

@@ -212,7 +212,9 @@ func (c *checker) completeFinding(r result, notes []Note) Finding {
 	f.Doubt = c.doubt(f)
 	f.role = max(c.role, r.role)
 	f.setSuffix(f.role.phraseSuffix())
-	f.Replay = f.Replay.finite(c.neverExits() || f.role != asHolder || r.id == requirements.RenewalStops || r.id == requirements.ReleaseOnError)
+
+	mayNotEnd := r.id == requirements.RenewalStops || r.id == requirements.ReleaseOnError
+	f.Replay = f.Replay.finite(c.neverExits() || f.role != asHolder || mayNotEnd)
 	return f
 }
 

@@ -36,7 +36,8 @@ func (c *checker) judgeRevival(h *playedRun, s *section, since moment) []result 
 	if revival == nil {
 		return nil
 	}
-	return []result{warn(requirements.OwnerOnlyRenewal, "revived", revival.pos, h.replay(revival.ran), "who", c.subject, "command", revival.ref())}
+	replay := h.replay(revival.ran)
+	return []result{warn(requirements.OwnerOnlyRenewal, "revived", revival.pos, replay, "who", c.subject, "command", revival.ref())}
 }
 
 // ownKey returns the key that records A as a holder.

@@ -192,7 +192,13 @@ func (c *checker) judgeAsScheduledJob(results []result) []result {
 
 // excuseTickKey replaces the warnings and skips about what a key per tick does not need.
 func (c *checker) excuseTickKey(results []result) []result {
-	needless := []requirements.ID{requirements.UniqueToken, requirements.ReleaseAfterWork, requirements.ReleaseOnError, requirements.TTLBounded, requirements.CrashRecovery}
+	needless := []requirements.ID{
+		requirements.UniqueToken,
+		requirements.ReleaseAfterWork,
+		requirements.ReleaseOnError,
+		requirements.TTLBounded,
+		requirements.CrashRecovery,
+	}
 	outlastsWork := c.longWork() < 3*c.period()
 	if outlastsWork && len(c.renewals) == 0 {
 		needless = append(needless, requirements.TimelyRenewal)

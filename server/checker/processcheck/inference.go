@@ -29,7 +29,12 @@ type inference struct {
 }
 
 // unseenIDs are the requirements that work without the lock would violate. Redis does not see such work.
-var unseenIDs = []requirements.ID{requirements.MutualExclusion, requirements.FailClosed, requirements.HoldUntilDone, requirements.ReleaseOnError}
+var unseenIDs = []requirements.ID{
+	requirements.MutualExclusion,
+	requirements.FailClosed,
+	requirements.HoldUntilDone,
+	requirements.ReleaseOnError,
+}
 
 // releasedLocks returns the leases that a process began with a conditional write and ended itself.
 func (s *session) releasedLocks(p *process) []*history.Lease {

@@ -126,7 +126,13 @@ func (s *Service) Create(ctx context.Context, address, title string) (_ Class, k
 			continue
 		}
 
-		r := roster.Roster{ID: string(code), Kind: roster.Class, Title: title, KeyHash: progress.HashSecret(key), Expires: time.Now().Add(Retention)}
+		r := roster.Roster{
+			ID:      string(code),
+			Kind:    roster.Class,
+			Title:   title,
+			KeyHash: progress.HashSecret(key),
+			Expires: time.Now().Add(Retention),
+		}
 		err = s.store.Create(ctx, r, s.maxClasses)
 		switch {
 		case errors.Is(err, roster.ErrConflict):

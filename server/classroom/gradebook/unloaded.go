@@ -63,7 +63,7 @@ func FindUnloaded(records []*Record, isLoaded func(slug string) bool) []Unloaded
 	return list
 }
 
-// UnloadedResult is what a row alone says about an unloaded file.
+// UnloadedResult holds a learner's results in an unloaded file, as far as the row records them.
 type UnloadedResult struct {
 	Completed bool
 	Ungraded  int   // answers to its questions

@@ -42,7 +42,7 @@ type State struct {
 	Outlines map[string]outline `json:"outlines,omitempty"` // the presenter's choice of slides, by lesson
 }
 
-// Ending is what a server must know of an ended room to decide when to delete it, without loading it.
+// Ending lets a server decide when to delete an ended room, without loading the room.
 type Ending struct {
 	At       time.Time
 	HasVotes bool

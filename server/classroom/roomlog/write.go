@@ -19,7 +19,8 @@ type Status struct {
 
 // Create stores a new room, unless its code is taken or maxOpen rooms are open.
 func (l *Log) Create(ctx context.Context, code room.Code, snapshot []byte, status Status, maxOpen int) error {
-	return l.run(ctx, createScript, code, string(ID("").Next()), snapshot, status.Ended, status.Used.UnixMilli(), status.HasVotes, maxOpen).Err()
+	firstID := string(ID("").Next())
+	return l.run(ctx, createScript, code, firstID, snapshot, status.Ended, status.Used.UnixMilli(), status.HasVotes, maxOpen).Err()
 }
 
 // Write is one atomic write by a room's owner.

@@ -35,7 +35,7 @@ var wrongCalls = []string{
 // nodes judges the replies on another line.
 var ignoredRefusals = []string{causality.MistakeNotGranted, "mutual-exclusion.refused"}
 
-// wrongCommands are the kinds whose mistake is what a command does. If a script does it, the
+// wrongCommands are the kinds whose mistake lies in a command itself. If a script sends it, the
 // line that runs the script is correct.
 var wrongCommands = []string{
 	// Locks

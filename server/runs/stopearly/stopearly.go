@@ -2,7 +2,7 @@
 // by giving the simulation pool a [Rule].
 //
 // A tap is a fault that a visitor injects by clicking the picture of the playground's shop. The answer
-// is what the page then says about that fault. [AfterAnswer] plays a tapped shop far enough for the answer
+// is the page's explanation of that fault. [AfterAnswer] plays a tapped shop far enough for the answer
 // to be the same as in the complete run.
 //
 // A shop is routine if no client can lose its lock unless a fault occurs. Its answer is settled once

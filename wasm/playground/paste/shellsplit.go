@@ -104,7 +104,8 @@ func isShellOperator(c byte) bool { return strings.IndexByte("|&;<>()", c) >= 0 
 func startsExpansion(text string) bool {
 	const afterDollar = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_{([@*#?$!-"
 	isContinued := strings.HasPrefix(text, "$\\\n") // the name may be in the next row
-	return isContinued || text[0] == '`' || (len(text) > 1 && text[0] == '$' && strings.ContainsAny(text[1:2], afterDollar))
+	isDollarForm := len(text) > 1 && text[0] == '$' && strings.ContainsAny(text[1:2], afterDollar)
+	return isContinued || isDollarForm || text[0] == '`'
 }
 
 // hasBraceList reports whether a word is like "k{1,2}" or "k{1..9}", and unlike the hash tag in "{user}:1".

@@ -34,7 +34,11 @@ func ParseDetail(name string) (Detail, error) {
 
 // Simple reports whether d selects a simplified picture instead of the full view.
 func (d Detail) Simple() bool {
-	return d == DetailMutex || d == DetailBasic || d == DetailKeys || d == DetailTiming || d == DetailSteps || d.Traffic()
+	switch d {
+	case DetailMutex, DetailBasic, DetailKeys, DetailTiming, DetailSteps:
+		return true
+	}
+	return d.Traffic()
 }
 
 // Traffic reports whether d selects one of the pictures of a run with traffic.

@@ -51,7 +51,8 @@ func (c *Chart) addDelay(send, write *trace.Event, row int) trace.Time {
 	n.centerBelow()
 
 	gaveUp := c.next(send, func(e *trace.Event) bool {
-		return e.Who == write.Who && e.Activity == "" && (e.Kind == trace.Timeout || e.Kind == trace.Leave || trace.IsCrash(e))
+		endsWait := e.Kind == trace.Timeout || e.Kind == trace.Leave || trace.IsCrash(e)
+		return endsWait && e.Who == write.Who && e.Activity == ""
 	})
 	end := min(write.T, timeOf(gaveUp))
 	c.addBar(row, c.rows[row].who, send.T, end, transitBar, c.say("in-transit"), c.say("in-transit.short"))
