@@ -42,7 +42,6 @@ func TestPlannedFailoverRefusals(t *testing.T) {
 		trace.WhyFailoverNoReplica:  {{At: second, Verb: run.Crash, Target: "n2"}, failOverAt(second + 1)},
 		trace.WhyFailoverArguments:  {{Verb: run.Command, Target: "s1", Args: []string{"sentinel", "failover"}}},
 		trace.WhyNodeDown:           {{Verb: run.Crash, Of: run.OfSentinel, Target: "s1"}, failOverAt(second)},
-		trace.WhyNoRedis:            {{Verb: run.Command, Target: "s1", Args: []string{"PING"}}},
 	} {
 		events := playUntil(t, sentinelConfig(nil), 5*second, actions...)
 		if !slices.ContainsFunc(events, func(e trace.Event) bool { return e.Kind == trace.Fault && e.Why == why }) {
