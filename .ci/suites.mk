@@ -12,7 +12,6 @@ SINCE =
 SUITE = GO='$(GO)' .ci/suite -since '$(SINCE)'
 PLAIN_SUITE = GO='$(GO)' .ci/suite -plain
 COMPILE_TESTS = $(GO) list -test -export
-UPDATE = $(GO) test -vet=off -timeout 30m -tags long
 
 OLDEST_NODE = 26
 NODE_FOUND = $(or $(shell node --version 2>/dev/null),none)
@@ -44,7 +43,7 @@ test test-all $(SUITES:%=test-%) test-combined test-race lint lint-go update: ex
 ANALYZE = GOMEMLIMIT=4GiB
 
 .PHONY: node-version test test-all test-changed $(SUITES:%=test-%) test-combined build-tests build-race test-race \
-	lint lint-go lint-js format-js lint-java lint-python release-tables tools bench update earlier-runs
+	lint lint-go lint-js format-js lint-java lint-python release-tables tools bench update earlier-runs demo-sessions
 
 node-version:
 	$(if $(shell test '$(NODE_MAJOR)' -ge $(OLDEST_NODE) 2>/dev/null && echo ok),,$(error The tests need Node.js $(OLDEST_NODE) or later, but PATH has $(NODE_FOUND)))
@@ -124,15 +123,26 @@ bench: embedded-npm
 	$(GO) test -tags '$(SUITES)' -p 1 -run '^$$' -bench . ./...
 	$(GO) -C server/classroom/roomserver/benchrooms test -bench . # a module of its own, because of its dependencies
 
+# $(call rewrite,TAGS,WORDS,PACKAGES) runs those tests with the flag of sim/testing/golden.
+rewrite = $(GO) test -vet=off -count=1 -timeout 30m -tags $1 $(call tests-named,$2,$3) -update
+
 # Rewrites what is derived from the lessons, scenarios, samples and phrases. It also records a
 # regression, so read the diff. The transcripts hold links to editions, so those are archived first.
-# Each step names its packages, because the others reject its flag.
 update: embedded-npm
+	$(call rewrite,long,TestLengths,./web/playback/keyevents)
 	$(GO) generate ./...
-	$(UPDATE) $(call tests-named,CurrentEditionsAreArchived ReleasedNamesMeanTheirSlides FormatIsRecorded,./server/runs/editions ./server/course/talks ./server/classroom/room) -update
-	$(UPDATE) $(call tests-named,LessonTranscripts TestScripts TestVerdicts$$ WhatEveryFaultSays TestStories$$,./server/course/challenge ./server/cli ./server/live/story ./web/text/verdict ./web/picture/timechart) -update
-	$(UPDATE) $(call tests-named,TestTranscripts TestBuiltInTalks,./server/site/classpages) -update-transcripts
+	$(call rewrite,long,CurrentEditionsAreArchived ReleasedNamesMeanTheirSlides FormatIsRecorded,./server/runs/editions ./server/course/talks ./server/classroom/room)
+	$(call rewrite,long,TestTranscripts TestRedsync TestRedislock,./sim/lock ./sim/libraries)
+	$(call rewrite,long,TestVerdicts$$ WhatEveryFaultSays TestPictures,./web/text/verdict $(addprefix ./web/picture/,timechart animation spacetime))
+	$(call rewrite,long,TestGolden AnswersOfTheRounds LessonTranscripts TestCourse TestTraffic$$,$(addprefix ./server/course/,lesson challenge exercise))
+	$(call rewrite,long,TestScripts TestCanaries TestStories$$ TestTranscripts TestBuiltInTalks,$(addprefix ./server/,cli cli/lint live/story site/classpages))
+	$(call rewrite,browser,TestAskDescribes TestAskWhileExploring,./web/browsertest)
 
-# Remakes the stored runs that stand in for the live demos, on the redis-server in PATH.
+# These two record real Redis, from the redis-server in PATH. The first remakes the stored runs that
+# stand in for the live demos. The second remakes the sessions from which the tests tell stories.
 earlier-runs:
-	$(GO) test -count=1 -tags redis $(call tests-named,TestEarlierRuns,./server/live/demo) -update
+	$(call rewrite,redis,TestEarlierRuns,./server/live/demo)
+
+demo-sessions:
+	$(call rewrite,redis,TestSessions,./server/live/story)
+	$(call rewrite,long,TestStories$$,./server/live/story)

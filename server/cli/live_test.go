@@ -17,6 +17,7 @@ import (
 	"lockstep/server/live/realredis"
 	"lockstep/server/live/realredis/realtest"
 	"lockstep/server/testing/testenv"
+	"lockstep/sim/testing/golden"
 )
 
 // TestLive runs lockstep live against real servers and compares its output, with times,
@@ -30,7 +31,7 @@ func TestLive(t *testing.T) {
 	realtest.Server(t, realredis.Settings{}) // skips if Redis is missing
 	testscript.Run(t, testscript.Params{
 		Dir:                 "testdata/live",
-		UpdateScripts:       *update,
+		UpdateScripts:       golden.Updating(),
 		RequireExplicitExec: true,
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exits,

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"errors"
-	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,9 +16,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"lockstep/server/testing/testenv"
+	"lockstep/sim/testing/golden"
 )
-
-var update = flag.Bool("update", false, "update the expected outputs")
 
 func TestMain(m *testing.M) {
 	// Loading the course makes much garbage. Collecting it less often saves about a fifth
@@ -47,7 +45,7 @@ func testScripts(t *testing.T, part testenv.Part) {
 	})
 	testscript.Run(t, testscript.Params{
 		Files:               files,
-		UpdateScripts:       *update,
+		UpdateScripts:       golden.Updating(),
 		RequireExplicitExec: true,
 		Setup:               exposeTest,
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){

@@ -4,7 +4,6 @@ package browsertest
 
 import (
 	"encoding/json"
-	"flag"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -13,9 +12,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
-)
 
-var updateRequests = flag.Bool("update-requests", false, "rewrite the requests to the model in testdata/ask")
+	"lockstep/sim/testing/golden"
+)
 
 var smallPhone = screen{width: 375, height: 553, touch: true, reducedMotion: true}
 
@@ -81,14 +80,14 @@ func (p tutorPage) askModel(name, question string, patterns ...string) {
 		}
 	}
 	file := "testdata/ask/" + name + ".txt"
-	if *updateRequests {
+	if golden.Updating() {
 		if err := os.WriteFile(file, []byte(request+"\n"), 0o644); err != nil {
 			p.t.Fatal(err)
 		}
 	}
 	want, err := os.ReadFile(file)
 	if err != nil || outlineOf(string(want)) != outlineOf(request+"\n") {
-		p.t.Errorf("%s differs (%v); read the request, then use -update-requests:\n%s", file, err, request)
+		p.t.Errorf("%s differs (%v); read the request, then run make update:\n%s", file, err, request)
 	}
 }
 

@@ -3,7 +3,6 @@ package room_test
 import (
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"io/fs"
 	"os"
@@ -16,9 +15,8 @@ import (
 	"lockstep/server/classroom/roomlog"
 	"lockstep/server/classroom/roomstate"
 	"lockstep/sim/run"
+	"lockstep/sim/testing/golden"
 )
-
-var update = flag.Bool("update", false, "record a format that has no golden file yet")
 
 // storedFields lists the JSON values in a type, such as "snapshot.room.state.polls[].id string". It
 // leaves out Go's names, which may change freely. enclosing holds the structs on the path so far.
@@ -92,16 +90,16 @@ func describeFormat(t *testing.T) []string {
 // Each server applies a room's log itself, so two servers with one format number must know the same
 // commands, fields and faults. For that reason, -update never overwrites a golden file.
 func TestFormatIsRecorded(t *testing.T) {
-	golden := fmt.Sprintf("testdata/format-%d.txt", roomlog.Format)
+	file := fmt.Sprintf("testdata/format-%d.txt", roomlog.Format)
 	current := describeFormat(t)
 
-	text, err := os.ReadFile(golden)
+	text, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
-		if !*update {
-			t.Fatalf("format %d has no %s: run make update to record it, and delete the previous format's file", roomlog.Format, golden)
+		if !golden.Updating() {
+			t.Fatalf("format %d has no %s: run make update to record it, and delete the previous format's file", roomlog.Format, file)
 		}
 		text = []byte(strings.Join(current, "\n") + "\n")
-		err = os.WriteFile(golden, text, 0o644)
+		err = os.WriteFile(file, text, 0o644)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -121,6 +119,6 @@ func TestFormatIsRecorded(t *testing.T) {
 	}
 	if len(changes) > 0 {
 		t.Errorf("the room's format differs from %s, so old and new servers would apply one log differently.\n%s\nRaise Format in server/classroom/roomlog to %d, then run make update. Do not edit the golden file.",
-			golden, strings.Join(changes, "\n"), roomlog.Format+1)
+			file, strings.Join(changes, "\n"), roomlog.Format+1)
 	}
 }

@@ -89,7 +89,7 @@ func TestFormat(t *testing.T) {
 	for _, update := range history {
 		apply(t, s, update.second, update.batches)
 	}
-	golden.Compare(t, "testdata/format1.json", encode(t, s)+"\n")
+	golden.CompareReleased(t, "testdata/format1.json", encode(t, s)+"\n")
 }
 
 func TestTimersSurviveAClockThatStepsBack(t *testing.T) {

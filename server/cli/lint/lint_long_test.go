@@ -3,7 +3,6 @@
 package lint_test
 
 import (
-	"flag"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -12,9 +11,9 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/txtar"
-)
 
-var update = flag.Bool("update", false, "rewrite the expected output of the canaries")
+	"lockstep/sim/testing/golden"
+)
 
 // Each file in testdata/wrong introduces one mistake into the valid course and gives the
 // expected output in its "want" section. An "edit FILE" section holds the old text, a line
@@ -45,7 +44,7 @@ func TestCanaries(t *testing.T) {
 			if got == "" {
 				t.Fatal("no problem was reported")
 			}
-			if *update {
+			if golden.Updating() {
 				a.Files[i].Data = []byte(got)
 				if err := os.WriteFile(file, txtar.Format(a), 0o644); err != nil {
 					t.Fatal(err)

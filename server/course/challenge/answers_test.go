@@ -1,9 +1,7 @@
 package challenge
 
 import (
-	"flag"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -12,13 +10,12 @@ import (
 	"lockstep/server/testing/coursetest"
 	"lockstep/sim/causality"
 	"lockstep/sim/run"
+	"lockstep/sim/testing/golden"
 	"lockstep/sim/trace"
 	"lockstep/web/playground/faultanswer"
 	"lockstep/web/text/verdict"
 	"lockstep/web/text/words"
 )
-
-var update = flag.Bool("update", false, "rewrite the transcripts in testdata")
 
 // answer returns when a move is answered, and the generated words.
 func (l *learner) answer(x *lesson.Challenge, r *run.Run) (trace.Time, string) {
@@ -51,17 +48,8 @@ func (l *learner) transcript(challenges []*lesson.Challenge) string {
 
 // If the transcript changes, read the rounds' own texts against it.
 func TestAnswersOfTheRounds(t *testing.T) {
-	const file = "testdata/rounds.txt"
 	l := newLearner(t)
-	got := l.transcript(l.rounds())
-	if *update {
-		if err := os.WriteFile(file, []byte(got), 0o666); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if got != string(must(os.ReadFile(file))) {
-		t.Errorf("the answers differ from %s; run with -update and read the diff:\n%s", file, got)
-	}
+	golden.Compare(t, "testdata/rounds.txt", l.transcript(l.rounds()))
 }
 
 func TestAnswerComesOnceTheGoalIsDecided(t *testing.T) {

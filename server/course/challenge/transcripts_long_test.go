@@ -6,20 +6,18 @@ import (
 	"fmt"
 	"html"
 	"html/template"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/rogpeppe/go-internal/diff"
-
 	"lockstep/server/course/lecture"
 	"lockstep/server/course/lesson"
 	"lockstep/server/testing/coursetest"
 	"lockstep/sim/causality"
 	"lockstep/sim/run"
+	"lockstep/sim/testing/golden"
 	"lockstep/sim/trace"
 	"lockstep/web/picture/timechart"
 	"lockstep/web/playground/faultanswer"
@@ -44,17 +42,9 @@ func TestLessonTranscripts(t *testing.T) {
 		if w.lesson(must(source.Played())); w.text.Len() == 0 {
 			continue
 		}
-		file, got := filepath.Join(dir, source.Slug+".txt"), []byte(strings.TrimPrefix(w.text.String(), "\n"))
+		file := filepath.Join(dir, source.Slug+".txt")
 		stale = slices.DeleteFunc(stale, func(name string) bool { return name == file })
-		if *update {
-			if err := os.WriteFile(file, got, 0o666); err != nil {
-				t.Fatal(err)
-			}
-		}
-		want, _ := os.ReadFile(file) // a missing file differs in every line
-		if difference := diff.Diff(file, want, "got", got); difference != nil {
-			t.Errorf("if the change is intended, run make update and read the diff:\n%s", difference)
-		}
+		golden.Compare(t, file, strings.TrimPrefix(w.text.String(), "\n"))
 	}
 	if len(stale) > 0 {
 		t.Errorf("delete the transcripts that have no lesson: %v", stale)

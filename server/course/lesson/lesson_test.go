@@ -2,7 +2,6 @@ package lesson_test
 
 import (
 	"errors"
-	"flag"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -15,11 +14,10 @@ import (
 	"lockstep/lessons"
 	"lockstep/server/course/lesson"
 	"lockstep/sim/run"
+	"lockstep/sim/testing/golden"
 	"lockstep/sim/trace"
 	"lockstep/web/text/phrase"
 )
-
-var update = flag.Bool("update", false, "rewrite the golden files")
 
 // fakeOptions need no simulator: runs, static pictures and source files are stubs.
 var fakeOptions = lesson.Options{
@@ -95,20 +93,7 @@ func TestGolden(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := renderBody(t, string(text))
-			golden := filepath.Join("testdata", name+".html")
-			if *update {
-				if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
-					t.Fatal(err)
-				}
-			}
-			want, err := os.ReadFile(golden)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if got != string(want) {
-				t.Errorf("%s differs from the output; if the output is right, run go test -update:\n%s", golden, got)
-			}
+			golden.Compare(t, filepath.Join("testdata", name+".html"), renderBody(t, string(text)))
 		})
 	}
 }

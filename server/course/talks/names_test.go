@@ -204,7 +204,7 @@ func TestReleasedRowsKeepTheirTicks(t *testing.T) {
 			slices.Sort(names)
 			fmt.Fprintln(&unticked, l.Slug, names)
 		}
-		golden.Compare(t, "testdata/released-unticked.txt", unticked.String())
+		golden.CompareReleased(t, "testdata/released-unticked.txt", unticked.String())
 	}
 }
 

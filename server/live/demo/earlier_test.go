@@ -3,7 +3,6 @@
 package demo
 
 import (
-	"flag"
 	"os"
 	"regexp"
 	"slices"
@@ -15,10 +14,9 @@ import (
 	"lockstep/server/live/livepage"
 	"lockstep/server/live/realredis/realtest"
 	"lockstep/sim/scenario"
+	"lockstep/sim/testing/golden"
 	"lockstep/sim/trace"
 )
-
-var update = flag.Bool("update", false, "store the runs of TestEarlierRuns")
 
 func openVariant(change demolist.Change) func(*testing.T) *Lab {
 	return func(t *testing.T) *Lab {
@@ -104,7 +102,7 @@ func TestEarlierRuns(t *testing.T) {
 			if t.Failed() {
 				return
 			}
-			if *update {
+			if golden.Updating() {
 				realtest.Must(t, os.WriteFile("../livepage/"+livepage.EarlierRunFile(name), fresh.Encode(), 0o644))
 				return
 			}

@@ -14,6 +14,7 @@ import (
 	"lockstep/server/live/realredis/realtest"
 	"lockstep/server/live/redislog"
 	"lockstep/sim/analysis/livereading"
+	"lockstep/sim/testing/golden"
 	"lockstep/sim/trace"
 )
 
@@ -37,7 +38,7 @@ func explanation(l *Lab) (lines []string) {
 func openSplitBrain(t *testing.T) *Lab {
 	l := openVariant(demolist.Planned)(t)
 	renameInfo := func(to string) {
-		if !*update { // a stored run shows the real window
+		if !golden.Updating() { // a stored run shows the real window
 			realtest.Must(t, outside(t, l, "s1", "SENTINEL", "SET", masterName, "rename-command", "INFO", to))
 		}
 	}

@@ -20,7 +20,5 @@
 // # Tests
 //
 // Each file NAME.jsonl in testdata is a session on real Redis, and NAME.txt is its story. To record the
-// sessions again, run this and then make update:
-//
-//	go test -tags redis ./server/live/story -run TestSessions -record
+// sessions again, run make demo-sessions.
 package story

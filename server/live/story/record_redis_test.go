@@ -4,7 +4,6 @@ package story_test
 
 import (
 	"encoding/json"
-	"flag"
 	"os"
 	"slices"
 	"strings"
@@ -18,10 +17,9 @@ import (
 	"lockstep/server/live/realredis/realtest"
 	"lockstep/server/live/redislog"
 	"lockstep/server/testing/coursetest"
+	"lockstep/sim/testing/golden"
 	"lockstep/sim/trace"
 )
-
-var record = flag.Bool("record", false, "store the sessions of TestSessions; then run TestStories with -update")
 
 type opener func(*testing.T) (*demo.Lab, error)
 
@@ -108,7 +106,7 @@ func TestSessions(t *testing.T) {
 			if got := strings.Join(tell(s, options(t, "en", false)), "\n"); !strings.Contains(got, c.want) {
 				t.Fatalf("the story lacks %q:\n%s", c.want, got)
 			}
-			if *record {
+			if golden.Updating() {
 				s.save(t, name)
 			}
 		})

@@ -1,8 +1,6 @@
 package story_test
 
 import (
-	"flag"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -10,10 +8,9 @@ import (
 
 	"lockstep/server/live/story"
 	"lockstep/server/testing/coursetest"
+	"lockstep/sim/testing/golden"
 	"lockstep/web/text/phrase"
 )
-
-var update = flag.Bool("update", false, "rewrite the stories in testdata")
 
 const disturbedPrefix = "disturbed-"
 
@@ -49,21 +46,7 @@ func TestStories(t *testing.T) {
 		}
 		lines = append(lines, "-- brief --")
 		lines = append(lines, tell(s, options(t, "en", true))...)
-		got := strings.Join(lines, "\n") + "\n"
-
-		golden := "testdata/" + name + ".txt"
-		if *update {
-			if err := os.WriteFile(golden, []byte(got), 0o666); err != nil {
-				t.Fatal(err)
-			}
-		}
-		want, err := os.ReadFile(golden)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got != string(want) {
-			t.Errorf("the story differs from %s, which make update rewrites:\n%s", golden, got)
-		}
+		golden.Compare(t, "testdata/"+name+".txt", strings.Join(lines, "\n")+"\n")
 	})
 }
 

@@ -1,7 +1,6 @@
 package editions
 
 import (
-	"flag"
 	"fmt"
 	"os"
 	"strings"
@@ -9,10 +8,9 @@ import (
 
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
+	"lockstep/sim/testing/golden"
 	"lockstep/sim/world"
 )
-
-var update = flag.Bool("update", false, "append the current editions to builtin.tsv")
 
 func TestCurrentEditionsAreArchived(t *testing.T) {
 	text := []byte(builtin)
@@ -21,7 +19,7 @@ func TestCurrentEditionsAreArchived(t *testing.T) {
 		ids = append(ids, e.ID)
 		text = fmt.Appendf(text, "%s\t%08x\t%s\n", e.ID, e.Edition, e.Snapshot)
 	}
-	if *update {
+	if golden.Updating() {
 		if err := os.WriteFile("builtin.tsv", text, 0o644); err != nil {
 			t.Fatal(err)
 		}

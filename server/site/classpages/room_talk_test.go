@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -20,6 +19,7 @@ import (
 	"lockstep/server/course/rounds"
 	"lockstep/server/course/talks"
 	"lockstep/server/live/livepage"
+	"lockstep/sim/testing/golden"
 	"lockstep/web/text/phrase"
 )
 
@@ -87,15 +87,7 @@ func TestBuiltInTalks(t *testing.T) {
 			t.Error(err)
 		}
 		english, got := playTalk(t, s, "en", talk.ID)
-		file := "testdata/transcripts/talk-" + talk.ID + ".txt"
-		if *updateTranscripts {
-			if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if want, err := os.ReadFile(file); err != nil || got != string(want) {
-			t.Errorf("the talk differs from %s (%v). If it was edited, run make update and read the diff.\n%s", file, err, got)
-		}
+		golden.Compare(t, "testdata/transcripts/talk-"+talk.ID+".txt", got)
 		for _, lang := range phrase.Languages[1:] {
 			if talk.Title[lang] == "" || talk.About[lang] == "" {
 				t.Errorf("%s has no title or description in %s", talk.ID, lang)

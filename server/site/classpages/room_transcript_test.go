@@ -3,19 +3,16 @@
 package classpages
 
 import (
-	"flag"
 	"fmt"
 	"net/url"
-	"os"
 	"strings"
 	"testing"
 
 	"lockstep/server/course/lecture"
 	"lockstep/server/site/sitetest"
+	"lockstep/sim/testing/golden"
 	"lockstep/sim/trace"
 )
-
-var updateTranscripts = flag.Bool("update-transcripts", false, "rewrite testdata/transcripts")
 
 // newCourseRooms returns a site with rooms and the built-in course.
 func newCourseRooms(t *testing.T) roomSite {
@@ -63,15 +60,8 @@ func TestTranscripts(t *testing.T) {
 	s := newCourseRooms(t)
 	for _, slug := range []string{"locks-in-ten-minutes", "one-node-is-not-enough", "redlock-in-five-steps", "break-the-shop"} {
 		code, key := s.open(url.Values{"lesson": {slug}})
-		got, file := transcript(t, readBody(t, s.do("GET", "/en/room/"+code+"/drive", nil, key))), "testdata/transcripts/"+slug+".txt"
-		if *updateTranscripts {
-			if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if want, err := os.ReadFile(file); err != nil || got != string(want) {
-			t.Errorf("the transcript differs from %s (%v). If the lesson has changed, run make update and read the diff.\n%s", file, err, got)
-		}
+		page := readBody(t, s.do("GET", "/en/room/"+code+"/drive", nil, key))
+		golden.Compare(t, "testdata/transcripts/"+slug+".txt", transcript(t, page))
 	}
 }
 

@@ -5,6 +5,7 @@ package testenv
 import (
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -22,8 +23,33 @@ func dryRun(t *testing.T, args ...string) (string, error) {
 
 // A renamed test fails here, and not only in the target that selects it.
 func TestMakeSelectsTestsThatExist(t *testing.T) {
-	if out, err := dryRun(t, "test-race", "update", "earlier-runs"); err != nil {
+	if out, err := dryRun(t, "test-race", "update", "earlier-runs", "demo-sessions"); err != nil {
 		t.Errorf("%v\n%s", err, out)
+	}
+}
+
+func TestMakeRewritesTheRecordsOfEveryPackage(t *testing.T) {
+	// These compare only with a released format, or have their own instructions in a README.
+	exempt := []string{"server/classroom/roomstate", "server/checker/librarycheck"}
+	out, err := dryRun(t, "update", "earlier-runs", "demo-sessions")
+	if err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	named := strings.Fields(out)
+
+	list := exec.Command("go", "list", "-tags", "long,redis,languages,samples,browser", "-f", "{{.ImportPath}} {{.TestImports}} {{.XTestImports}}", "./...")
+	list.Dir = ModuleRoot()
+	packages, err := list.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(packages)) {
+		path, imports, _ := strings.Cut(line, " ")
+		folder := strings.TrimPrefix(path, "lockstep/")
+		hasRecords := strings.Contains(imports, "lockstep/sim/testing/golden") && !slices.Contains(exempt, folder)
+		if hasRecords && !slices.Contains(named, "./"+folder) {
+			t.Errorf("make update misses %s: add it and its tests in .ci/suites.mk", folder)
+		}
 	}
 }
 

@@ -43,7 +43,7 @@ func compareOutput(t *testing.T, path, got string) string {
 // create a missing one.
 func TestCompare(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "journal.txt")
-	if output := compareOutput(t, path, "a\n"); !strings.Contains(output, "journal.txt") || !strings.Contains(output, "go test -update writes it") {
+	if output := compareOutput(t, path, "a\n"); !strings.Contains(output, "journal.txt") || !strings.Contains(output, "make update") {
 		t.Errorf("missing file: output = %q", output)
 	}
 	setUpdate(t, true)
@@ -59,6 +59,23 @@ func TestCompare(t *testing.T) {
 	}
 	if output := compareOutput(t, path, "a\nx\nc\n"); !strings.Contains(output, "\n-b\n+x\n") {
 		t.Errorf("changed line: output = %q", output)
+	}
+}
+
+func TestUpdateLeavesAReleasedRecord(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "format1.json")
+	if err := os.WriteFile(path, []byte("released\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	setUpdate(t, true)
+	w := &recorder{TB: t}
+	CompareReleased(w, path, "changed\n")
+
+	if !strings.Contains(w.output, "\n-released\n+changed\n") {
+		t.Errorf("output = %q, want the difference", w.output)
+	}
+	if text, err := os.ReadFile(path); err != nil || string(text) != "released\n" {
+		t.Errorf("the file has %q (%v), want it unchanged", text, err)
 	}
 }
 

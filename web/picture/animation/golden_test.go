@@ -1,19 +1,16 @@
 package animation
 
 import (
-	"flag"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"lockstep/server/testing/coursetest"
+	"lockstep/sim/testing/golden"
 	"lockstep/sim/trace"
 	"lockstep/web/picture/draw"
 	"lockstep/web/picture/picturetest"
 )
-
-var update = flag.Bool("update", false, "rewrite the pictures in testdata")
 
 func drawState(st *trace.State, at trace.Time, o Options) *Frame {
 	picture := new(draw.Picture)
@@ -29,17 +26,7 @@ func TestPictures(t *testing.T) {
 		o := Options{Words: coursetest.Phrases(t, "en"), Wide: i%2 == 0, Technical: true, Detailed: true}
 		svg := string(drawState(trace.Fold(c.Build().Events, c.At), c.At, o).SVG())
 		got := "<!-- " + c.Description + " -->\n" + strings.ReplaceAll(svg, "<g data-part", "\n<g data-part") + "\n"
-		file := filepath.Join("testdata", c.Name+".svg")
-		if *update {
-			if err := os.WriteFile(file, []byte(got), 0o666); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if want, err := os.ReadFile(file); err != nil {
-			t.Error(err)
-		} else if got != string(want) {
-			t.Errorf("%s differs from the picture drawn; run with -update and read the diff", file)
-		}
+		golden.Compare(t, filepath.Join("testdata", c.Name+".svg"), got)
 	}
 }
 

@@ -9,16 +9,14 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/sim/testing/golden"
 	"lockstep/sim/trace"
 	"lockstep/web/picture/spacetime"
 	"lockstep/web/style"
 	"lockstep/web/text/phrase"
 )
 
-var (
-	update = flag.Bool("update", false, "rewrite the pictures in testdata")
-	look   = flag.String("look", "", "write the pictures of TestPictures to this directory, in several widths and languages")
-)
+var look = flag.String("look", "", "write the pictures of TestPictures to this directory, in several widths and languages")
 
 // goldenCase is one instant of a run. Its about field is the description in its golden file.
 type goldenCase struct {
@@ -66,7 +64,7 @@ func (c *goldenCase) draw(t testing.TB, v spacetime.View, o spacetime.Options) [
 func TestPictures(t *testing.T) {
 	for _, c := range goldenCases {
 		t.Run(c.scenario, func(t *testing.T) {
-			got := golden(c.about, c.draw(t, spacetime.View{Width: 960}, spacetime.Options{Words: phrases(t, "en"), Lang: "en", ID: c.scenario}))
+			got := goldenFile(c.about, c.draw(t, spacetime.View{Width: 960}, spacetime.Options{Words: phrases(t, "en"), Lang: "en", ID: c.scenario}))
 			file := filepath.Join("testdata", c.scenario+".svg")
 			if *look != "" {
 				for _, lang := range phrase.Languages {
@@ -75,24 +73,13 @@ func TestPictures(t *testing.T) {
 					}
 				}
 			}
-			if *update {
-				if err := os.WriteFile(file, got, 0o666); err != nil {
-					t.Fatal(err)
-				}
-			}
-			want, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if !bytes.Equal(got, want) {
-				t.Errorf("%s differs from the picture drawn:\n%s", file, firstDifference(got, want))
-			}
+			golden.Compare(t, file, string(got))
 		})
 	}
 }
 
-// golden formats a golden file: the description, then one part per line.
-func golden(about string, svg []byte) []byte {
+// goldenFile formats a golden file: the description, then one part per line.
+func goldenFile(about string, svg []byte) []byte {
 	var b bytes.Buffer
 	b.WriteString("<!--" + about + "\n-->\n")
 	b.Write(bytes.ReplaceAll(bytes.ReplaceAll(svg, []byte("<g data-part"), []byte("\n<g data-part")), []byte("</svg>"), []byte("\n</svg>\n")))

@@ -156,8 +156,6 @@ func (v Voice) name(name string) string {
 	return invisible.Escape(name)
 }
 
-//go:generate go test -run TestLengths -lengths
-
 // ReadingTime returns how long sentences that appear together must stay. It is the same in every
 // language, because the pages of a room share one playhead.
 func ReadingTime(sentences ...Sentence) walltime.Span {
