@@ -1,13 +1,11 @@
 package room
 
 import (
-	"bytes"
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
-	"io"
-	"strconv"
-	"strings"
+	"slices"
 
 	"lockstep/sim/truncate"
 )
@@ -68,40 +66,39 @@ func (e *FieldError) Error() string { return fmt.Sprintf("%v: %v", ErrCommand, e
 func (e *FieldError) Unwrap() error { return ErrCommand }
 
 // ParseCommand decodes a command. Unknown fields are an error, because they come from a page
-// of another version and cannot be honored. With a [FieldError] it also returns the remaining
-// fields, so that the reply can echo the command's number.
+// of another version and cannot be honored. With a [FieldError] it also returns a command with
+// the number that the reply must echo.
 func ParseCommand(text []byte) (*Command, error) {
 	if len(text) > MaxCommand {
 		return nil, fmt.Errorf("%w: %d bytes exceeds the limit of %d", ErrCommand, len(text), MaxCommand)
 	}
-	d := json.NewDecoder(bytes.NewReader(text))
-	d.DisallowUnknownFields()
+
+	halfCharacters := jsontext.AllowInvalidUTF8(true) // a script's string may end inside a surrogate pair
 	c := new(Command)
-	if err := d.Decode(c); err != nil {
-		if field := invalidField(err); field != "" {
-			return c, &FieldError{truncate.Bytes(field, maxFieldName), err}
-		}
+	err := json.Unmarshal(text, c, json.RejectUnknownMembers(true), halfCharacters)
+	if err == nil {
+		return c, nil
+	}
+	invalid, ok := errors.AsType[*json.SemanticError](err)
+	if !ok || invalid.JSONPointer == "" {
 		return nil, fmt.Errorf("%w: %w", ErrCommand, err)
 	}
-	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return nil, fmt.Errorf("%w: unexpected trailing data", ErrCommand)
+
+	var numbered struct {
+		N int `json:"n"`
 	}
-	return c, nil
+	json.Unmarshal(text, &numbered, halfCharacters) // an invalid number stays 0
+	return &Command{N: numbered.N}, &FieldError{truncate.Bytes(fieldAt(invalid.JSONPointer), maxFieldName), err}
 }
 
-// invalidField returns the field that a decoding error is about, or "". Package json names an
-// unknown field only in the error's text.
-func invalidField(err error) string {
-	if typeErr, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		// Since Go 1.27, the path includes a list's index or a map's key. Only head has fields.
-		if field, _, _ := strings.Cut(typeErr.Field, "."); field != "head" {
-			return field
-		}
-		return typeErr.Field
+// fieldAt returns the field that contains a value, without a list's index or a map's key.
+// Only head has fields of its own, such as head.at.
+func fieldAt(pointer jsontext.Pointer) string {
+	path := slices.Collect(pointer.Tokens())
+	if path[0] == "head" && len(path) > 1 {
+		return "head." + path[1]
 	}
-	quoted, _ := strings.CutPrefix(err.Error(), "json: unknown field ")
-	field, _ := strconv.Unquote(quoted)
-	return field
+	return path[0]
 }
 
 // Refusal is the reason why a command was rejected. Pages display the phrase

@@ -20,7 +20,14 @@ func TestParseCommandIsStrict(t *testing.T) {
 	}
 }
 
-// A command with an invalid field is still decoded as far as possible.
+func TestParseCommandAcceptsHalfACharacter(t *testing.T) {
+	c, err := ParseCommand([]byte(`{"do":"poll-open","ask":"Safe? \ud83d"}`))
+	if want := "Safe? \uFFFD"; err != nil || c.Ask != want {
+		t.Errorf("got %+v, %v, want the question %q", c, err, want)
+	}
+}
+
+// A command with an invalid field keeps its number.
 func TestFieldErrorNamesTheField(t *testing.T) {
 	for text, field := range map[string]string{
 		`{"choice":"two","n":5}`: "choice", `{"n":5,"head":{"at":"far"}}`: "head.at", `{"admin":true,"n":5}`: "admin",

@@ -1,9 +1,8 @@
 package runjson
 
 import (
-	"bytes"
 	"encoding/base64"
-	"encoding/json"
+	"encoding/json/jsontext"
 	"slices"
 	"strconv"
 	"unicode/utf8"
@@ -138,9 +137,5 @@ func (w *writer) arg(s string) {
 
 // text writes a string without HTML escaping: A/1/set>n3, not A/1/set\u003en3.
 func (w *writer) text(s string) {
-	var quoted bytes.Buffer
-	enc := json.NewEncoder(&quoted)
-	enc.SetEscapeHTML(false)
-	enc.Encode(s) // cannot fail for a string
-	w.b = append(w.b, bytes.TrimSuffix(quoted.Bytes(), []byte("\n"))...)
+	w.b, _ = jsontext.AppendQuote(w.b, s) // invalid UTF-8 becomes U+FFFD
 }

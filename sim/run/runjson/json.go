@@ -2,12 +2,12 @@ package runjson
 
 import (
 	"bytes"
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
 	"strconv"
-	"unicode/utf8"
 
 	"lockstep/sim/truncate"
 )
@@ -15,46 +15,31 @@ import (
 // member is a key and value of a JSON object.
 type member struct {
 	name  string
-	value json.RawMessage
+	value jsontext.Value
 }
 
 // parse reads a document that consists of exactly one object.
 func parse(b []byte) ([]member, error) {
-	if !utf8.Valid(b) {
-		return nil, errors.New("invalid UTF-8")
-	}
-	var raw json.RawMessage
-	dec := json.NewDecoder(bytes.NewReader(b))
-	if err := dec.Decode(&raw); err != nil {
+	var whole jsontext.Value
+	if err := json.Unmarshal(b, &whole); err != nil {
 		return nil, describeJSONError(err)
 	}
-	if _, err := dec.Token(); err != io.EOF {
-		return nil, errors.New("unexpected text after the action's closing brace")
-	}
-	return readObject("", raw, `{"at": "2s", "restart": {"node": "n3"}}`)
+	return readObject("", whole, `{"at": "2s", "restart": {"node": "n3"}}`)
 }
 
-// readObject returns an object's members in order. Unlike encoding/json, it rejects duplicate
-// keys.
-func readObject(path string, b json.RawMessage, sample string) ([]member, error) {
-	if b[0] != '{' {
+// readObject returns the members of a valid value in order.
+func readObject(path string, b jsontext.Value, sample string) ([]member, error) {
+	if b.Kind() != '{' {
 		return nil, valueError(path, b, sample, errJSONType)
 	}
-	dec := json.NewDecoder(bytes.NewReader(b))
-	dec.Token() // the opening brace; b is valid JSON
+	dec := jsontext.NewDecoder(bytes.NewReader(b))
+	dec.ReadToken() // the opening brace
 	var members []member
-	for dec.More() {
-		name, _ := dec.Token()
-		m := member{name: name.(string)}
-		if err := dec.Decode(&m.value); err != nil {
-			return nil, describeJSONError(err)
-		}
-		for _, earlier := range members {
-			if earlier.name == m.name {
-				return nil, fmt.Errorf("%q is defined twice", m.name)
-			}
-		}
-		members = append(members, m)
+	for dec.PeekKind() == '"' {
+		token, _ := dec.ReadToken()
+		name := token.String()
+		value, _ := dec.ReadValue()
+		members = append(members, member{name, value.Clone()})
 	}
 	return members, nil
 }
@@ -65,7 +50,7 @@ var errJSONType = errors.New("wrong JSON type")
 // itemError is an error in an array element.
 type itemError struct {
 	index  int // from 1
-	item   json.RawMessage
+	item   jsontext.Value
 	sample string
 	err    error
 }
@@ -75,7 +60,7 @@ func (e *itemError) Error() string {
 }
 
 // valueError formats err for the value b at path. For a type error, it shows the sample value.
-func valueError(path string, b json.RawMessage, sample string, err error) error {
+func valueError(path string, b jsontext.Value, sample string, err error) error {
 	for item := (*itemError)(nil); errors.As(err, &item); {
 		path, b, sample, err = path+"["+strconv.Itoa(item.index)+"]", item.item, item.sample, item.err
 	}
@@ -94,7 +79,7 @@ func valueError(path string, b json.RawMessage, sample string, err error) error 
 }
 
 // kindOf returns the JSON type of a valid value.
-func kindOf(b json.RawMessage) string {
+func kindOf(b jsontext.Value) string {
 	switch b[0] {
 	case '{':
 		return "object"
@@ -110,14 +95,16 @@ func kindOf(b json.RawMessage) string {
 	return "number"
 }
 
-// describeJSONError turns an encoding/json error into a user-facing one.
+// describeJSONError turns a syntax error into a user-facing one.
 func describeJSONError(err error) error {
-	var syntax *json.SyntaxError
+	syntax, ok := errors.AsType[*jsontext.SyntacticError](err)
 	switch {
-	case errors.As(err, &syntax):
-		return fmt.Errorf("invalid JSON at byte %d: %s", syntax.Offset, syntax.Error())
-	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
+	case errors.Is(err, io.ErrUnexpectedEOF):
 		return errors.New("unexpected end of JSON: a brace, bracket or quote is not closed")
+	case !ok:
+		return err
+	case errors.Is(err, jsontext.ErrDuplicateName):
+		return fmt.Errorf("%q is defined twice", syntax.JSONPointer.LastToken())
 	}
-	return err
+	return fmt.Errorf("invalid JSON at byte %d: %w", syntax.ByteOffset+1, syntax.Err)
 }

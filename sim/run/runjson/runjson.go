@@ -6,7 +6,7 @@
 package runjson
 
 import (
-	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"slices"
@@ -56,7 +56,7 @@ func Action(b []byte) (run.Action, error) {
 	return a, a.Check()
 }
 
-func readTrigger(b json.RawMessage) (*run.Trigger, error) {
+func readTrigger(b jsontext.Value) (*run.Trigger, error) {
 	t := &run.Trigger{Nth: 1}
 	members, err := readObject("when", b, `{"kind": "hold", "who": "B"}`)
 	if err != nil {
@@ -83,7 +83,7 @@ func readTrigger(b json.RawMessage) (*run.Trigger, error) {
 }
 
 // readVerbArgs decodes the target and fields of verb v into a.
-func readVerbArgs(v run.Verb, b json.RawMessage, a *run.Action) error {
+func readVerbArgs(v run.Verb, b jsontext.Value, a *run.Action) error {
 	form := v.Form()
 	a.Verb = v
 	if v == run.Heal && b[0] != '{' {

@@ -2,7 +2,8 @@ package runjson
 
 import (
 	"encoding/base64"
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"strconv"
@@ -14,7 +15,7 @@ import (
 )
 
 // readField decodes and checks one field of x. The path is for error messages.
-func readField[T any](path string, b json.RawMessage, f *run.Field[T], x *T) error {
+func readField[T any](path string, b jsontext.Value, f *run.Field[T], x *T) error {
 	err := readValue(b, f.At(x))
 	if err == nil {
 		err = f.Check(x)
@@ -26,7 +27,7 @@ func readField[T any](path string, b json.RawMessage, f *run.Field[T], x *T) err
 }
 
 // readValue decodes b into the field that p points to.
-func readValue(b json.RawMessage, p any) (err error) {
+func readValue(b jsontext.Value, p any) (err error) {
 	switch p := p.(type) {
 	case *string:
 		*p, err = readString(b)
@@ -53,7 +54,7 @@ func readValue(b json.RawMessage, p any) (err error) {
 	case *[2]string:
 		*p, err = readLink(b)
 	case *run.HealCut:
-		p.All, p.Cut, err = readAllOr(b, `like [["A"], ["n4", "n5"]]`, func(b json.RawMessage) ([][]string, error) {
+		p.All, p.Cut, err = readAllOr(b, `like [["A"], ["n4", "n5"]]`, func(b jsontext.Value) ([][]string, error) {
 			return readList(b, `["n4", "n5"]`, readGroup)
 		})
 	case *run.HealLink:
@@ -64,7 +65,7 @@ func readValue(b json.RawMessage, p any) (err error) {
 	return err
 }
 
-func readString(b json.RawMessage) (string, error) {
+func readString(b jsontext.Value) (string, error) {
 	if b[0] != '"' {
 		return "", errJSONType
 	}
@@ -74,7 +75,7 @@ func readString(b json.RawMessage) (string, error) {
 }
 
 // parseString decodes a JSON string and converts it with parse.
-func parseString[T any](b json.RawMessage, to *T, parse func(string) (T, error)) error {
+func parseString[T any](b jsontext.Value, to *T, parse func(string) (T, error)) error {
 	s, err := readString(b)
 	if err == nil {
 		*to, err = parse(s)
@@ -83,7 +84,7 @@ func parseString[T any](b json.RawMessage, to *T, parse func(string) (T, error))
 }
 
 // parseScalar is like parseString, but also accepts an unquoted number or boolean.
-func parseScalar[T any](b json.RawMessage, to *T, parse func(string) (T, error)) error {
+func parseScalar[T any](b jsontext.Value, to *T, parse func(string) (T, error)) error {
 	switch kindOf(b) {
 	case "number", "boolean":
 		x, err := parse(string(b))
@@ -124,14 +125,14 @@ func parseData(s string) (run.Data, error) {
 }
 
 // isAll reports whether b is "all" or true.
-func isAll(b json.RawMessage) bool {
+func isAll(b jsontext.Value) bool {
 	s, _ := readString(b)
 	isTrue, _ := strictyaml.ParseBool(s)
 	return s == "all" || isTrue || string(b) == "true"
 }
 
 // readAllOr decodes "all" or an array. alternative describes the array for error messages.
-func readAllOr[T any](b json.RawMessage, alternative string, items func(json.RawMessage) (T, error)) (all bool, x T, err error) {
+func readAllOr[T any](b jsontext.Value, alternative string, items func(jsontext.Value) (T, error)) (all bool, x T, err error) {
 	switch {
 	case isAll(b):
 		return true, x, nil
@@ -144,7 +145,7 @@ func readAllOr[T any](b json.RawMessage, alternative string, items func(json.Raw
 
 // notAllError returns the error for a value that is neither "all" nor the alternative. If b
 // resembles "all" or one of names, the error suggests it.
-func notAllError(b json.RawMessage, alternative string, names ...string) error {
+func notAllError(b jsontext.Value, alternative string, names ...string) error {
 	allowed := "may be all, or " + alternative
 	s, _ := readString(b)
 	switch nearest := strictyaml.Nearest(s, append([]string{"all"}, names...)); nearest {
@@ -158,11 +159,11 @@ func notAllError(b json.RawMessage, alternative string, names ...string) error {
 }
 
 // readList decodes an array. sample is an example element for error messages.
-func readList[T any](b json.RawMessage, sample string, item func(json.RawMessage) (T, error)) ([]T, error) {
+func readList[T any](b jsontext.Value, sample string, item func(jsontext.Value) (T, error)) ([]T, error) {
 	if b[0] != '[' {
 		return nil, errJSONType
 	}
-	var raw []json.RawMessage
+	var raw []jsontext.Value
 	if err := json.Unmarshal(b, &raw); err != nil {
 		return nil, err
 	}
@@ -177,9 +178,9 @@ func readList[T any](b json.RawMessage, sample string, item func(json.RawMessage
 	return items, nil
 }
 
-func readGroup(b json.RawMessage) ([]string, error) { return readList(b, `"n1"`, readString) }
+func readGroup(b jsontext.Value) ([]string, error) { return readList(b, `"n1"`, readString) }
 
-func readLink(b json.RawMessage) (ends [2]string, err error) {
+func readLink(b jsontext.Value) (ends [2]string, err error) {
 	names, err := readList(b, `"n1"`, readString)
 	if err == nil && len(names) != len(ends) {
 		err = errors.New("a link needs exactly two endpoints")
@@ -189,7 +190,7 @@ func readLink(b json.RawMessage) (ends [2]string, err error) {
 }
 
 // readArg decodes a command argument: a string, or {"base64": ...} for binary data.
-func readArg(b json.RawMessage) (string, error) {
+func readArg(b jsontext.Value) (string, error) {
 	if b[0] != '{' {
 		return readString(b)
 	}
