@@ -18,6 +18,7 @@ ADDR    ?= $(if $(PORT),localhost:$(PORT),$(or $(LOCKSTEP_ADDR),localhost:8080))
 PREFIX  ?= /usr/local
 TARGETS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 COMMIT  ?= $(shell test -e .git && git describe --always --dirty --abbrev=12 --exclude='*')
+COMMIT_TIME ?= $(shell test -e .git && git log -1 --no-show-signature --format=%cI)
 VERSION ?= $(or $(COMMIT),dev)
 NPM_NAME ?= lockstep
 
@@ -30,7 +31,7 @@ WITHOUT_CLIENT = $(GO) list -deps -f '{{if not .Standard}}{{.ImportPath}} {{join
 
 # Some shells pass PREFIX=~/.local without expanding the tilde.
 INSTALL_DIR   = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))/bin
-LINK_FLAGS    = -s -w -X lockstep/server/cli.buildCommit=$(COMMIT)
+LINK_FLAGS    = -s -w -X lockstep/server/cli.buildCommit=$(COMMIT) -X lockstep/server/cli.buildTime=$(COMMIT_TIME)
 
 # Every step uses the same flags, so that builds, checks and tests share compiled packages.
 # The linker would discard the debug information anyway.

@@ -28,7 +28,7 @@ func (c *checkCommand) encode(out io.Writer, phrases phrase.Catalog, result *che
 func (c *checkCommand) writeSARIF(out io.Writer, phrases phrase.Catalog, results ...*checkreport.Result) error {
 	sarif := checkreport.SARIF{
 		Phrases:     phrases,
-		Version:     versionLine(buildCommit, buildVersion),
+		Version:     thisBuild().String(),
 		OmitAllowed: c.OmitAllowed,
 		Private:     c.Env != nil,
 	}

@@ -116,7 +116,7 @@ func TestStartDescribesTheSetup(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("LOCKSTEP_INSTRUCTOR_TOKEN", "")
 	out := startAndStop(t, exitOK, "serve", "--data", dir)
-	wantContains(t, out, versionLine(buildCommit, buildVersion), dir+" (new database)", "Anyone who can reach this server can open a room")
+	wantContains(t, out, thisBuild().String(), dir+" (new database)", "Anyone who can reach this server can open a room")
 
 	t.Setenv("LOCKSTEP_INSTRUCTOR_TOKEN", "hunter2")
 	out = startAndStop(t, exitOK, "serve", "--data", dir)

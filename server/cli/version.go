@@ -1,52 +1,73 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"runtime/debug"
+	"time"
 
 	"lockstep/server/classroom/roomlog"
 	"lockstep/server/connections/redisconn"
 	"lockstep/sim/world"
 )
 
-// buildCommit is set by the Makefile through the linker, which also works with
-// -buildvcs=false.
-var buildCommit string
+// The Makefile sets these through the linker, which also works with -buildvcs=false.
+var (
+	buildCommit  string
+	buildTime    string // of the commit, in RFC 3339
+	buildVersion string // only in a release
+)
 
-// buildVersion is set in the same way, but only for a release.
-var buildVersion string
-
-// versionText returns the output of --version. Servers with the same second line can share a Redis.
-func versionText() string {
-	return fmt.Sprintf("%s\nRedis format: %d.%d.%s (data.rooms.engine)", versionLine(buildCommit, buildVersion), redisconn.DataFormat, roomlog.Format, world.Version)
+// build identifies the source of a binary. Any of its fields may be empty.
+type build struct {
+	commit     string
+	commitTime string // in RFC 3339
+	version    string
 }
 
-// versionLine returns the first line of --version. Without a commit from the linker it
-// uses the one that the go command recorded, if any.
-func versionLine(commit, version string) string {
-	line := "lockstep, engine " + world.Version
-	if info, ok := debug.ReadBuildInfo(); ok {
-		commit = cmp.Or(commit, recordedCommit(info.Settings))
+// thisBuild returns what the linker has set. Without a commit, it uses the one that the go command
+// recorded, if any.
+func thisBuild() build {
+	b := build{commit: buildCommit, commitTime: buildTime}
+	if info, ok := debug.ReadBuildInfo(); ok && buildCommit == "" {
+		b = recordedBuild(info.Settings)
 	}
-	if commit != "" {
-		line += ", commit " + commit
-	}
-	if version != "" && version != commit {
-		line += ", version " + version
-	}
-	return line
+	b.version = buildVersion
+	return b
 }
 
-func recordedCommit(settings []debug.BuildSetting) string {
-	var revision, suffix string
+func recordedBuild(settings []debug.BuildSetting) build {
+	var b build
+	var suffix string
 	for _, s := range settings {
 		switch {
 		case s.Key == "vcs.revision":
-			revision = s.Value[:min(12, len(s.Value))]
+			b.commit = s.Value[:min(12, len(s.Value))]
+		case s.Key == "vcs.time":
+			b.commitTime = s.Value
 		case s.Key == "vcs.modified" && s.Value == "true":
 			suffix = "-dirty"
 		}
 	}
-	return revision + suffix
+	b.commit += suffix
+	return b
+}
+
+// String returns the first line of --version. The changelog's headings give times in the same form.
+func (b build) String() string {
+	line := "lockstep, engine " + world.Version
+	if b.commit != "" {
+		line += ", commit " + b.commit
+	}
+	if at, err := time.Parse(time.RFC3339, b.commitTime); err == nil {
+		line += at.UTC().Format(" (2006-01-02 15:04 UTC)")
+	}
+	if b.version != "" && b.version != b.commit {
+		line += ", version " + b.version
+	}
+	return line
+}
+
+// versionText returns the output of --version. Servers with the same second line can share a Redis.
+func versionText() string {
+	return fmt.Sprintf("%s\nRedis format: %d.%d.%s (data.rooms.engine)", thisBuild(), redisconn.DataFormat, roomlog.Format, world.Version)
 }
