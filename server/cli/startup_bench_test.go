@@ -21,8 +21,8 @@ func BenchmarkStartup(b *testing.B) {
 		b.Run(command, func(b *testing.B) {
 			var baseline, total time.Duration
 			for b.Loop() {
-				baseline += timeToResult(b, binary, "", "--version")
-				total += timeToResult(b, binary, "en/", strings.Fields(command)...)
+				baseline += timeToResult(b, binary, "--version")
+				total += timeToResult(b, binary, strings.Fields(command)...)
 			}
 			b.ReportMetric(float64(total)/float64(b.N), "ns/op")
 			b.ReportMetric(float64(total)/float64(baseline), "x-version")
@@ -30,25 +30,8 @@ func BenchmarkStartup(b *testing.B) {
 	}
 }
 
-// BenchmarkFirstLessonRequest starts a server and requests the last lesson of a part, whose score needs
-// the answers of the whole part. It compares that with requesting the home page.
-func BenchmarkFirstLessonRequest(b *testing.B) {
-	binary, serve := testenv.Binary(b), []string{"serve", "--addr", "localhost:0"}
-	for _, slug := range []string{"check-up", "rate-limiting"} {
-		b.Run(slug, func(b *testing.B) {
-			var baseline, total time.Duration
-			for b.Loop() {
-				baseline += timeToResult(b, binary, "en/", serve...)
-				total += timeToResult(b, binary, "en/lesson/"+slug, serve...)
-			}
-			b.ReportMetric(float64(total)/float64(b.N), "ns/op")
-			b.ReportMetric(float64(total)/float64(baseline), "x-home")
-		})
-	}
-}
-
-// timeToResult runs a command until it exits or, if it is a server, until page has arrived.
-func timeToResult(b *testing.B, binary, page string, args ...string) time.Duration {
+// timeToResult runs a command until it exits or, if it is a server, until its home page has arrived.
+func timeToResult(b *testing.B, binary string, args ...string) time.Duration {
 	if args[0] == "serve" {
 		args = slices.Concat(args, []string{"--data", b.TempDir()})
 	}
@@ -73,13 +56,13 @@ func timeToResult(b *testing.B, binary, page string, args ...string) time.Durati
 	defer cmd.Process.Kill()
 	line, _ := bufio.NewReader(stdout).ReadString('\n')
 	address, _, _ := strings.Cut(strings.TrimPrefix(line, "Lockstep is at "), " ")
-	response, err := http.Get(address + page)
+	response, err := http.Get(address + "en/")
 	if err != nil {
 		b.Fatal(err)
 	}
 	defer response.Body.Close()
 	if _, err := io.Copy(io.Discard, response.Body); err != nil || response.StatusCode != http.StatusOK {
-		b.Fatalf("%s: %s, %v", page, response.Status, err)
+		b.Fatalf("the home page: %s, %v", response.Status, err)
 	}
 	return time.Since(start)
 }

@@ -3,5 +3,5 @@
 //	go test ./server/testing/playerload -bench Hall -players 300 -for 2m
 //	go test ./server/testing/playerload -bench Memory -for 10m
 //
-// With -baseline, Taps and Memory compare with another binary, such as an earlier release.
+// With -baseline, Taps, Memory and FirstAnswers compare with another binary, such as an earlier release.
 package playerload
