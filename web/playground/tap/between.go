@@ -38,7 +38,7 @@ func (r Run) TapAfter(target taptarget.Thing, happened int) ([]run.Action, *trac
 
 // indexOfTap returns the index of the event of a tap that applies at a time, after that many events. It
 // follows the violations that the last of those has caused. The end of a pause has no trigger, so it
-// also follows the rest of that instant, except the faults of later taps, which this one drops.
+// also follows the rest of that instant, except the events of later taps, which this one drops.
 func (r Run) indexOfTap(happened int, at trace.Time) int {
 	index := happened
 	for _, e := range r.Events[happened:] {
@@ -46,7 +46,9 @@ func (r Run) indexOfTap(happened int, at trace.Time) int {
 		if !comesFirst || e.Kind == trace.End {
 			break
 		}
-		if isDropped := e.Kind == trace.Fault && strings.HasPrefix(e.By, trace.ByAction); !isDropped {
+		sameAction := func(earlier *trace.Event) bool { return earlier.By == e.By }
+		isDropped := strings.HasPrefix(e.By, trace.ByAction) && !slices.ContainsFunc(r.Events[:happened], sameAction)
+		if !isDropped {
 			index++
 		}
 	}
