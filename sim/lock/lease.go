@@ -9,6 +9,8 @@ type lease struct {
 	until trace.Local // expiry by Options.Clock, or trace.Forever
 	fence int64       // the fencing token, or 0
 
+	decision trace.Event // the Decide event that granted it; only textbookRedlock sets this
+
 	session string // the database connection that holds it, if any
 
 	lostReason   string // set once the client knows that the lock is lost

@@ -216,9 +216,12 @@ func (s *stepControls) draw(state stepState) {
 
 	w := *state.waypoint
 	presses := s.reached()
-	if next := presses + 1; state.underway && s.isAhead(next) {
+	switch next := presses + 1; {
+	case state.underway && s.isAhead(next):
 		w = w.Toward(s.waypoints[next])
 		presses = next
+	case s.isWithin(next):
+		w = w.Toward(s.waypoints[next])
 	}
 	s.view.SetAttr(Whole, "data-progress", strconv.Itoa(presses)+"\t"+strconv.Itoa(len(s.waypoints)-1))
 
@@ -236,6 +239,17 @@ func (s *stepControls) draw(state stepState) {
 func (s *stepControls) isAhead(i int) bool {
 	destination, _ := s.playback.shown.player.BeatDestination()
 	return i < len(s.waypoints) && s.positionOf(i) <= destination
+}
+
+// isWithin reports whether the playhead has left the waypoint before i for the events that the lead of i describes.
+// A link can open in the middle of an attempt that takes one press.
+func (s *stepControls) isWithin(i int) bool {
+	p := s.playback.shown.player
+	if i >= len(s.waypoints) || p.Shown() == p.StepOf(s.waypoints[i-1].Seq) {
+		return false
+	}
+	next := &s.waypoints[i]
+	return next.Lead != "" && next.Opens < p.Happened()
 }
 
 // announce reads out a waypoint's caption, in place of the figure's own.

@@ -58,21 +58,38 @@ func (r *harness) stepUntil(text string) {
 }
 
 func TestPreparedRuns(t *testing.T) {
-	for name, want := range map[string]struct{ opening, ninth string }{
+	for name, want := range map[string]struct{ opening, later string }{
 		"redlock-steps":         {"survive a node’s crash. These 5 nodes are independent Redis servers.", "A holds the lock and works. A who-a hold"},
-		"redlock-steps-pause":   {"charge an invoice in your database", "twice"},
-		"redlock-steps-fencing": {"charge an invoice in your database", "lower-token fencing token 1 < highest 2"},
+		"redlock-steps-pause":   {"A has already acquired the lock and read an unpaid invoice", "twice"},
+		"redlock-steps-fencing": {"A has already acquired the lock, got fencing token 1, and read", "lower-token fencing token 1 < highest 2"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newStepper(t, name, "")
 			r.wantWaypoint(want.opening)
-			r.pressStep(9)
-			r.wantWaypoint(want.ninth)
+			r.stepUntil(want.later)
 
 			r.s.Leave()
 			newStepper(t, name, fragmentOf(r.page.address)).wantWaypoint(r.waypoint())
 		})
 	}
+}
+
+// An earlier release had a waypoint at each reply of B's first attempt, so links point there.
+func TestALinkOpensWithinAnAttemptOfOnePress(t *testing.T) {
+	r := newStepper(t, "redlock-steps", "")
+	isReply := func(e *trace.Event) bool { return e.Kind == trace.Deliver && e.Msg == "B/1/set<n4" }
+	reply := slices.IndexFunc(r.s.playback.shown.events, isReply)
+	r.s.playback.pauseAtEvent(reply)
+	r.settle()
+	r.s.Leave()
+
+	opened := newStepper(t, "redlock-steps", fragmentOf(r.page.address))
+	if got := opened.f.Player().Happened(); got != reply+1 {
+		t.Errorf("the link opens after %d events, want %d", got, reply+1)
+	}
+	opened.wantWaypoint("B runs steps 1 to 3")
+	opened.pressStep(1)
+	opened.wantWaypoint("All 5 nodes refuse")
 }
 
 func TestBackRetracesStep(t *testing.T) {
@@ -90,7 +107,7 @@ func TestBackRetracesStep(t *testing.T) {
 		}
 		all := strings.Join(path, "\n")
 		t.Log(all)
-		if got := strings.Count(all, "The attempt has failed"); got != failures {
+		if got := strings.Count(all, "no quorum"); got != failures {
 			t.Errorf("%s has %d failed attempts, want %d", name, got, failures)
 		}
 		if marked := strings.Contains(all, string(stepper.ObtainFence)); marked != strings.HasSuffix(name, "fencing") {
@@ -230,7 +247,7 @@ func TestProgressFollowsAFault(t *testing.T) {
 
 func TestPauseAfterTheDecision(t *testing.T) {
 	for name, caption := range map[string]string{
-		"redlock-steps-fencing": "A gets no fencing token in time",
+		"redlock-steps-fencing": "It has expired in the meantime",
 		"redlock-steps":         "A believes it holds the lock",
 	} {
 		r := newStepper(t, name, "")

@@ -5,6 +5,8 @@ package browsertest
 import (
 	"fmt"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
 // A stepperLayout describes the visible part of the stepper at one step. Lengths are in CSS pixels.
@@ -109,6 +111,29 @@ func TestStepperShowsSevenLinesOnAPhone(t *testing.T) {
 		g.clickOn("#tools [data-language=" + language + "]")
 		if got := eval[int](g.tab, visibleLines); got < 7 {
 			t.Errorf("the %s listing shows %d lines, want at least 7", language, got)
+		}
+	}
+}
+
+func TestAPhonesCodeStartsAtTheCurrentStatement(t *testing.T) {
+	t.Parallel()
+	f, phone := serve(t), smallPhone
+	phone.reducedMotion = true
+	const firstVisibleLine = `(list => [...list.children].find(line =>
+		line.checkVisibility() && line.getBoundingClientRect().bottom > list.getBoundingClientRect().top + 2))(
+		[...document.querySelectorAll("#code-pane ol")].find(list => list.checkVisibility()))`
+
+	g := waitStage(open(t, f.address+"en/play/redlock-steps", phone))
+	for _, language := range []string{"js", "go"} {
+		g.clickOn("#stage .more")
+		g.clickOn("#tools [data-language=" + language + "]")
+		g.press(kb.Home)
+		for _, step := range []struct {
+			presses int
+			block   string
+		}{{1, "read-clock"}, {1, "ask-nodes"}, {5, "read-clock-again"}, {1, "decide"}, {1, "hold"}} {
+			g.pressStep(step.presses)
+			g.wait(fmt.Sprintf("%s.dataset.block === %q", firstVisibleLine, step.block))
 		}
 	}
 }

@@ -55,7 +55,7 @@ func TestStepperShowsTheRaceInTheService(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			g := waitStage(open(t, f.address+tt.lang+"/play/redlock-steps-pause", tt.screen))
 			g.waitOnFirstScreen(".step-signs")
-			g.pressStep(6)
+			g.pressStep(5)
 
 			g.waitLine("charge", "B      await db.charge(id);B: ")
 			g.waitLine("if-unpaid", `A    if (status === "unpaid") {A: `)
@@ -74,7 +74,7 @@ func TestStepperShowsTheDatabasesCheck(t *testing.T) {
 
 	for functions, size := range map[string]screen{"service check": stepperLaptop, "check": phone} {
 		g := waitStage(open(t, f.address+"en/play/redlock-steps-fencing", size))
-		g.pressStep(5)
+		g.pressStep(6)
 		g.waitLine("higher-token", "B    highest = token;")
 		g.waitShown("[data-function=check] .file", "to checkToken")
 		g.waitFunctions(functions)
@@ -141,8 +141,7 @@ func TestStepperShowsWholeRowsOnAPhone(t *testing.T) {
 			g.wait(cutRows + ".length === 0")
 
 			g.pressStep(4)
-			g.waitLine("obtain-fence", "B  if (ok)")
-			g.waitLine("obtain-fence", "//")
+			g.waitLine("obtain-fence", "B    const token")
 			g.wait(cutRows + ".length === 0")
 		})
 	}

@@ -48,12 +48,15 @@ func TestStepperJourney(t *testing.T) {
 	shared.waitShown(".step-caption", "4 of 5 votes")
 	g.closeDialog()
 
-	for _, ninth := range []string{"pays twice", "token 1 < highest 2"} {
+	for _, run := range []struct {
+		presses int
+		harm    string
+	}{{8, "pays twice"}, {10, "token 1 < highest 2"}} {
 		g.press(kb.End)
 		g.follow(".next-run")
 		g.waitShown(".step-caption", "in your database")
-		step(9)
-		g.waitShown(".step-caption, #code-pane samp", ninth)
+		step(run.presses)
+		g.waitShown(".step-caption, #code-pane samp", run.harm)
 	}
 	g.clickOn(".series [data-do=start-over]")
 	g.waitShown(".step-caption", "in your database")
@@ -140,13 +143,13 @@ func TestStepperDisablesStepAtTheEnd(t *testing.T) {
 func TestStepperShowsItsProgress(t *testing.T) {
 	t.Parallel()
 	g := waitStage(open(t, serve(t).address+"en/play/redlock-steps", stepperLaptop))
-	g.waitShown(".step-progress", "0 of 26")
+	g.waitShown(".step-progress", "0 of 17")
 	g.pressStep(3)
-	g.waitShown(".step-progress", "3 of 26")
+	g.waitShown(".step-progress", "3 of 17")
 	g.enterOn(targetSelector("node:n3"))
-	g.waitShown(".step-progress", "4 of 34")
+	g.waitShown(".step-progress", "4 of 26")
 	g.press(kb.End)
-	g.waitShown(".step-progress", "34 of 34")
+	g.waitShown(".step-progress", "26 of 26")
 	g.wait(`document.querySelector(".step-progress progress").position === 1`)
 }
 

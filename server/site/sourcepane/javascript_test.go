@@ -164,9 +164,8 @@ func (c comparedRun) program(t *testing.T, events []*trace.Event) string {
 
 	client := events[0].Clients[0]
 	retries := map[string]int{"redlock-steps": 2}[c.scenario]
-	settings := fmt.Sprintf("const settings = { ttl: %d, nodeTimeout: %d, retries: %d, retryDelay: %d, parallel: %t };\n",
-		client.TTL/trace.Millisecond, client.NodeTimeout/trace.Millisecond, retries, client.RetryDelay/trace.Millisecond,
-		strings.Contains(c.params, "parallel"))
+	settings := fmt.Sprintf("const settings = { ttl: %d, nodeTimeout: %d, retries: %d, retryDelay: %d };\n",
+		client.TTL/trace.Millisecond, client.NodeTimeout/trace.Millisecond, retries, client.RetryDelay/trace.Millisecond)
 
 	listed := listedCode(stepper.Traits(events, 0), serviceSource, acquireSource, releaseSource)
 	listed = strings.Replace(listed, "  // work\n", "  console.log(votes, ok);\n", 1)
@@ -183,6 +182,7 @@ type result struct {
 func resultOf(t *testing.T, events []*trace.Event) result {
 	t.Helper()
 	var decisions, requests []string
+	phases := map[string]string{} // of each client
 	for _, e := range events {
 		switch {
 		case e.Kind == trace.Failure && e.What != trace.FailNoWork:
@@ -191,7 +191,9 @@ func resultOf(t *testing.T, events []*trace.Event) result {
 			requests = append(requests, fmt.Sprint(e.Who, " ", e.Op, " ", e.Fence, " ", e.OK))
 		case e.Kind == trace.Log:
 			decisions = append(decisions, e.Who+" "+e.Detail)
-		case e.Kind == trace.Decide && e.File == stepper.LockFile: // and not the one for a late token
+		case e.Kind == trace.Phase:
+			phases[e.Who] = e.Phase
+		case e.Kind == trace.Decide && phases[e.Who] == trace.PhaseCount: // and not the one for a late token
 			decisions = append(decisions, fmt.Sprint(e.Who, " ", len(e.Acks), " ", e.OK))
 		}
 	}
@@ -250,10 +252,34 @@ func blocksInView(functions []Function) (blocks []stepper.Block) {
 	return blocks
 }
 
+// Lesson 7's onEveryNode is parallel, so a run that asks the nodes in turn must not show that name.
+func TestListingNamesItsHelperAfterTheOrderOfRequests(t *testing.T) {
+	for order, want := range map[string]string{"sequential": "nodeByNode(", "parallel": "onEveryNode("} {
+		c := comparedRun{scenario: "redlock-steps", params: "lock.order=" + order}
+		code := listedCode(stepper.Traits(c.play(t, coursetest.Library(t), ""), 0), acquireSource, releaseSource)
+		if got := strings.Count(code, want); got != 2 {
+			t.Errorf("%s: got\n%s\nwant two calls of %s", order, code, want)
+		}
+	}
+}
+
+func TestRedlockHasNoFencingToken(t *testing.T) {
+	var inGo strings.Builder
+	for _, line := range All(coursetest.Phrases(t, "en"))[0].Lines {
+		inGo.WriteString(string(line.HTML))
+	}
+	traits := []stepper.Trait{stepper.Fenced, stepper.HasDeadline}
+	for name, code := range map[string]string{"Go": inGo.String(), "JavaScript": listedCode(traits, acquireSource)} {
+		if strings.Contains(strings.ToLower(code), "fenc") {
+			t.Errorf("the %s mentions fencing:\n%s", name, code)
+		}
+	}
+}
+
 func TestListingSaysWhereTheCounterIs(t *testing.T) {
 	for fence, want := range map[string]string{"resource": "the database counts", "redis": "a shared counter"} {
 		c := comparedRun{scenario: "redlock-steps-fencing", params: "lock.fence=" + fence}
-		code := listedCode(stepper.Traits(c.play(t, coursetest.Library(t), ""), 0), acquireSource)
+		code := listedCode(stepper.Traits(c.play(t, coursetest.Library(t), ""), 0), serviceSource)
 		if got := translateComments(code, coursetest.Phrases(t, "en")); !strings.Contains(got, want) {
 			t.Errorf("fence %s: got\n%s\nwant %q in it", fence, got, want)
 		}

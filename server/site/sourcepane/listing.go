@@ -6,6 +6,7 @@ package sourcepane
 import (
 	"html/template"
 	"regexp"
+	"slices"
 	"strings"
 
 	"lockstep/server/course/codesample"
@@ -42,12 +43,13 @@ var labels = []struct {
 	{"votes :=", stepper.Decide, stepper.Votes},
 	{"validity :=", stepper.Decide, stepper.Validity},
 	{"ok :=", stepper.Decide, stepper.OK},
-	{"NoFence", stepper.ObtainFence, ""},
-	{"obtainFence", stepper.ObtainFence, stepper.Fence},
 	{"held.token", stepper.Release, ""},
 	{"unlockAll", stepper.Unlock, ""},
 	{"return nil", stepper.Unlock, ""},
-	{"return held", stepper.Hold, ""},
+	{"return &lease", stepper.Hold, ""},
+
+	{"requestFence", stepper.ObtainFence, stepper.Fence},
+	{"held.fence == 0", stepper.CheckLock, ""},
 
 	{"case token >", stepper.HigherToken, stepper.Slot(stepper.HigherToken)},
 	{"r.highest =", stepper.HigherToken, ""},
@@ -59,23 +61,31 @@ var labels = []struct {
 }
 
 var (
-	function    = regexp.MustCompile(`(?ms)^func \([^)]*\) (acquire|release|checkFence)\(.*?^}`)
+	function    = regexp.MustCompile(`(?ms)^func \([^)]*\) (\w+)\(.*?^}`)
 	tracingCall = regexp.MustCompile(`(?m)^\t+env\.(Phase|Report)\(.*\n`)
 	comment     = regexp.MustCompile(`// (\w+).*`)
 )
 
-// All returns the listings of Redlock and of the resource's check of a fencing token.
+// All returns the listings of Redlock, of the request for a fencing token, and of the resource's check of that token.
 func All(phrases phrase.Catalog) []Listing {
 	redlock, _ := lock.Source(stepper.LockFile)
 	return []Listing{
-		{"sim/lock/" + stepper.LockFile, phrases.Say("site.stepper.lock"), lines(redlock, phrases)},
-		{"sim/resource/guard.go", phrases.Say("site.stepper.guard"), lines(resource.GuardSource(), phrases)},
+		{"sim/lock/" + stepper.LockFile, phrases.Say("site.stepper.lock"), lines(redlock, phrases, "acquire", "release")},
+		{"sim/lock/" + stepper.LockFile, phrases.Say("site.stepper.fence"), lines(redlock, phrases, "fence")},
+		{"sim/resource/guard.go", phrases.Say("site.stepper.guard"), lines(resource.GuardSource(), phrases, "checkFence")},
 	}
 }
 
-// lines returns the listed functions of a file, without the calls that only record the trace.
-func lines(file string, phrases phrase.Catalog) (list []Line) {
-	code := strings.Join(function.FindAllString(file, -1), "\n\n")
+// lines returns the named functions of a file, without the calls that only record the trace.
+func lines(file string, phrases phrase.Catalog, names ...string) (list []Line) {
+	var functions []string
+	for _, match := range function.FindAllStringSubmatch(file, -1) {
+		if slices.Contains(names, match[1]) {
+			functions = append(functions, match[0])
+		}
+	}
+
+	code := strings.Join(functions, "\n\n")
 	code = tracingCall.ReplaceAllString(code, "")
 	code = strings.ReplaceAll(translateComments(code, phrases), "\t", "  ")
 	html := strings.Split(codesample.Highlight("go", code), "\n")
@@ -95,6 +105,6 @@ func lines(file string, phrases phrase.Catalog) (list []Line) {
 // translateComments replaces each comment with the phrase that is named after its first word.
 func translateComments(code string, phrases phrase.Catalog) string {
 	return comment.ReplaceAllStringFunc(code, func(text string) string {
-		return "// " + phrases.Say("site.stepper.comment."+comment.FindStringSubmatch(text)[1])
+		return "// " + phrases.Say("site.stepper.comment."+strings.ToLower(comment.FindStringSubmatch(text)[1]))
 	})
 }

@@ -20,7 +20,7 @@ func TestEveryBlockAndSlotHasALine(t *testing.T) {
 	for _, lang := range []string{"en", "ms", "zh"} {
 		all := All(coursetest.Phrases(t, lang))
 		count := map[string]int{}
-		for _, line := range slices.Concat(all[0].Lines, all[1].Lines) {
+		for _, line := range slices.Concat(all[0].Lines, all[1].Lines, all[2].Lines) {
 			count["Block"+string(line.Block)]++
 			count["Slot"+string(line.Slot)]++
 		}
@@ -29,7 +29,7 @@ func TestEveryBlockAndSlotHasALine(t *testing.T) {
 				t.Errorf("%s: %s has %d lines", lang, name[0], n)
 			}
 		}
-		for _, line := range all[1].Lines {
+		for _, line := range all[2].Lines {
 			if line.Block != "" && count["Slot"+string(line.Block)] != 1 {
 				t.Errorf("%s: case %s has no slot", lang, line.Block)
 			}

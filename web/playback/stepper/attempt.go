@@ -13,11 +13,12 @@ import (
 
 // An attempt is one call of acquire.
 //
-// The first attempt with an outcome, such as "too few votes: 2", is shown step by step. A client that
-// retries would repeat those steps, so later attempts with that outcome are folded into their decision.
+// A run's first attempt is shown step by step. Later ones would repeat those steps, so they are folded into
+// one press: see [builder.unfolds].
 type attempt struct {
+	opens   int // its first event
 	outcome outcome
-	folded  bool // an earlier attempt had the same outcome, so this one takes one press
+	folded  bool // it takes one press
 	repeats int  // how many of the client's attempts directly before it had that outcome
 
 	start   trace.Local    // the first reading of the client's clock
@@ -27,16 +28,20 @@ type attempt struct {
 	parallel bool     // the client asks all nodes at once, so their replies share a waypoint
 	replies  []string // such as "n1 OK" or "n2 timeout"
 	granted  int      // how many of those are OK
+	refused  int      // how many are nil
 
-	decided   bool
-	variables []Value // what the attempt has computed so far, which the JavaScript listing shows
-	values    []Value // the same for the Go listing, which drops them once their validity is used up
+	decided    bool
+	toldAtHold bool    // it is folded, and its one press ends at its Hold event
+	overruled  bool    // its fencing token was missing or late
+	variables  []Value // what the attempt has computed so far, which the JavaScript listing shows
+	values     []Value // the same for the Go listing, which drops them once their validity is used up
 }
 
 // An outcome says how an attempt ends. It is zero if a fault interrupts the attempt.
 type outcome struct {
-	reason string
-	votes  int
+	reason      string
+	votes       int
+	nodesDiffer bool // only some nodes grant the lock, or only some reply
 }
 
 func (a *attempt) await(request string) {
@@ -69,22 +74,35 @@ func (b *builder) finishPhase(c *client, e *trace.Event) {
 	case trace.PhaseAsk:
 		if a.parallel && !a.folded {
 			b.add(c, e, AskNodes, caption{"beat.step.ask", "step.replies"}, "n", strconv.Itoa(a.granted))
+			b.last().Opens = c.phaseOpens
 		}
 	case trace.PhaseReadClockAgain:
 		if !a.folded {
 			b.add(c, e, ReadClockAgain, caption{result: "beat.step.elapsed"}, "time", b.span(a.elapsed))
 		}
 	case trace.PhaseLetGo:
-		if !a.folded {
-			b.add(c, e, Unlock, caption{"beat.step.let-go", "step.failed"}, "n", strconv.Itoa(c.deleted))
-		}
+		b.addUnlock(c, e)
 	case trace.PhaseGiveBack:
 		keys := caption{"beat.releases", "step.released"}
 		if c.deleted < quorumOf(c.Nodes) {
 			keys.lead = "step.release.tries"
 		}
 		b.add(c, e, Release, keys, "n", strconv.Itoa(c.deleted))
+		b.last().Opens = c.phaseOpens
 	}
+}
+
+// addUnlock adds the waypoint at which a failed attempt has deleted its keys, unless the attempt is folded.
+func (b *builder) addUnlock(c *client, e *trace.Event) {
+	switch {
+	case c.attempt.overruled:
+		b.add(c, e, Release, caption{"step.release.tries", "step.failed"}, "n", strconv.Itoa(c.deleted))
+	case c.attempt.folded:
+		return
+	default:
+		b.add(c, e, Unlock, caption{"beat.step.let-go", "step.failed"}, "n", strconv.Itoa(c.deleted))
+	}
+	b.last().Opens = c.phaseOpens
 }
 
 func quorumOf(nodes []trace.NodeID) int { return len(nodes)/2 + 1 }
@@ -92,6 +110,7 @@ func quorumOf(nodes []trace.NodeID) int { return len(nodes)/2 + 1 }
 // startPhase records the phase that e starts, which may begin an attempt.
 func (b *builder) startPhase(c *client, e *trace.Event) {
 	c.phase = e.Phase
+	c.phaseOpens = e.Seq
 	c.deleted = 0
 	switch e.Phase {
 	case trace.PhaseReadClock:
@@ -103,9 +122,9 @@ func (b *builder) startPhase(c *client, e *trace.Event) {
 
 // startAttempt begins a client's next attempt, and adds its first waypoint unless it is folded.
 func (b *builder) startAttempt(c *client, e *trace.Event) {
-	a := attempt{outcome: b.outcomeAfter(e), start: e.At.Local}
-	a.folded = slices.Contains(b.outcomes, a.outcome)
-	if !a.folded && a.outcome != (outcome{}) {
+	a := attempt{opens: e.Seq, outcome: b.outcomeAfter(c, e), start: e.At.Local}
+	a.folded = !b.unfolds(a.outcome)
+	if !a.folded {
 		b.outcomes = append(b.outcomes, a.outcome)
 	}
 	if a.outcome == c.attempt.outcome {
@@ -126,6 +145,15 @@ func (b *builder) startAttempt(c *client, e *trace.Event) {
 	b.add(c, e, ReadClock, keys)
 }
 
+// unfolds reports whether an attempt is shown step by step. The first one is, and so is one that a fault
+// interrupts. So is one whose nodes differ, unless an attempt with the same outcome has been shown.
+func (b *builder) unfolds(o outcome) bool {
+	if len(b.outcomes) == 0 || o == (outcome{}) {
+		return true
+	}
+	return o.nodesDiffer && !slices.Contains(b.outcomes, o)
+}
+
 // decisionAfter returns the Decide event of e's attempt, or nil if the attempt never gets there.
 func (b *builder) decisionAfter(e *trace.Event) *trace.Event {
 	for _, next := range b.events[e.Seq+1:] {
@@ -143,13 +171,21 @@ func (b *builder) decisionAfter(e *trace.Event) *trace.Event {
 }
 
 // outcomeAfter returns the outcome of the attempt that starts at e.
-func (b *builder) outcomeAfter(e *trace.Event) outcome {
+func (b *builder) outcomeAfter(c *client, e *trace.Event) outcome {
 	interrupts := func(e *trace.Event) bool { return e.Kind == trace.Fault || e.Kind == trace.Heal }
 	decision := b.decisionAfter(e)
 	if decision == nil || slices.ContainsFunc(b.events[e.Seq:decision.Seq], interrupts) {
 		return outcome{}
 	}
-	return outcome{decision.Why, len(decision.Acks)}
+
+	timeouts := 0
+	for _, next := range b.events[e.Seq:decision.Seq] {
+		if next.Kind == trace.Timeout && next.Who == e.Who && next.Purpose == trace.ToAcquire {
+			timeouts++
+		}
+	}
+	onlySome := func(nodes int) bool { return 0 < nodes && nodes < len(c.Nodes) }
+	return outcome{decision.Why, len(decision.Acks), onlySome(len(decision.Acks)) || onlySome(timeouts)}
 }
 
 // shownElapsed returns the elapsed time of a decision, or else the measured one. It rounds down to
@@ -184,6 +220,7 @@ func (b *builder) addVote(c *client, e *trace.Event) {
 		a.granted++
 	case reply.Reply == "(nil)":
 		result, vote = "step.refused", "nil"
+		a.refused++
 	}
 
 	node := b.sent[request].To
@@ -191,6 +228,7 @@ func (b *builder) addVote(c *client, e *trace.Event) {
 	a.set(Replies, strings.Join(a.replies, ", "))
 	if !a.folded && !a.parallel {
 		b.add(c, e, AskNodes, caption{"step.ask", result}, "node", node, "time", b.span(c.NodeTimeout))
+		b.last().Opens = b.sent[request].Seq
 	}
 }
 
@@ -205,7 +243,7 @@ func requestOf(msg string) string {
 func (b *builder) addDecision(c *client, e *trace.Event) {
 	a := &c.attempt
 	if a.decided {
-		b.addLateToken(c, e)
+		b.addOverruled(c, e)
 		return
 	}
 	a.decided = true
@@ -221,8 +259,22 @@ func (b *builder) addDecision(c *client, e *trace.Event) {
 	if !e.OK && a.folded && a.repeats > 1 {
 		return
 	}
+	if a.folded && b.holdsAtOnce(e) {
+		a.toldAtHold = true
+		return
+	}
+
 	b.add(c, e, Decide, decisionCaption(c, e),
 		"n", votes, "need", strconv.Itoa(e.Need), "time", validity, "ttl", ttl, "drift", drift)
+	if a.folded {
+		b.last().Opens = a.opens
+	}
+}
+
+// holdsAtOnce reports whether only the start of the work lies between a decision and its client's Hold event.
+func (b *builder) holdsAtOnce(decision *trace.Event) bool {
+	next := b.events[decision.Seq+1:]
+	return len(next) > 1 && next[0].Phase == trace.PhaseWork && next[1].Kind == trace.Hold && next[1].Who == decision.Who
 }
 
 // decisionCaption chooses the phrases for the Decide event of a client's attempt.
@@ -231,6 +283,8 @@ func decisionCaption(c *client, e *trace.Event) caption {
 	switch secondReading := c.attempt.start.Add(e.Elapsed); {
 	case e.Why == trace.WhyTooLate:
 		keys = caption{"step.slow", "beat.step.too-late"}
+	case c.attempt.folded && c.attempt.refused == len(c.Nodes):
+		keys = caption{result: "step.all-refuse"}
 	case !e.OK:
 		keys = caption{"step.quorum", "beat.step.few-votes"}
 	case e.At.Local > secondReading: // it has paused since
@@ -251,39 +305,35 @@ func driftPhrase(ttl, drift trace.Duration) string {
 	return "step.drift"
 }
 
-// addLateToken adds the waypoint for an attempt's second Decide event, with which obtainFence
-// overrules the first. That event repeats the old validity, which the Go listing therefore omits.
-func (b *builder) addLateToken(c *client, e *trace.Event) {
-	c.attempt.set(Fence, b.phrases.Say("step.token.none"))
-	c.attempt.values = []Value{{Fence, "false"}} // in the Go, that line assigns to ok
-	c.attempt.folded = false
-	b.add(c, e, ObtainFence, caption{result: "step.token.late"})
-}
-
 // addHold adds the waypoint at which a client starts to believe that it holds the lock.
 func (b *builder) addHold(c *client, e *trace.Event) {
-	if e.At.Local >= e.Until { // a pause since the second reading of the clock has used up the validity
-		c.attempt.values = nil
-		b.add(c, e, Hold, caption{result: "step.believes"})
-		return
-	}
-
 	// Nodes may have lost the key since they voted. The picture also uses belief.Agrees for that.
 	after := b.state.Clone()
 	after.Apply(e)
 	holder := after.Client(c.ID)
+
+	block := Hold
 	keys := caption{result: "beat.step.work"}
-	if !belief.Agrees(after, holder) {
-		keys = caption{"step.lost-keys", "step.believes.works"}
-	}
-	if e.Fence == 0 {
-		b.add(c, e, Hold, keys, "n", strconv.Itoa(belief.Count(after, holder)))
-		return
+	switch {
+	case e.Fence > 0:
+		block = CheckLock
+		keys.lead = "step.token.check"
+	case c.attempt.toldAtHold:
+		keys = caption{"step.folded.all", "step.folded.holds"}
 	}
 
-	token := strconv.FormatInt(e.Fence, 10)
-	c.attempt.set(Fence, b.phrases.Say("step.token.value", "n", token))
-	b.add(c, e, ObtainFence, caption{keys.result, "step.token"}, "n", token)
+	switch {
+	case e.At.Local >= e.Until: // a pause since the last reading of the clock has used up the validity
+		c.attempt.values = nil
+		keys = caption{result: "step.believes"}
+	case !belief.Agrees(after, holder):
+		keys = caption{"step.lost-keys", "step.believes.works"}
+	}
+
+	b.add(c, e, block, keys, "n", strconv.Itoa(belief.Count(after, holder)))
+	if c.attempt.toldAtHold {
+		b.last().Opens = c.attempt.opens
+	}
 }
 
 func (b *builder) span(d trace.Duration) string { return words.Span(b.phrases, d) }

@@ -20,11 +20,18 @@ func (b *builder) addBeat(beat *pacing.Caption, e *trace.Event) {
 	}
 
 	voice := keyevents.Voice{Words: b.phrases}
-	w := Waypoint{Seq: e.Seq, Lead: voice.Say(beat.Lead), Result: voice.Say(beat.Result)}
+	w := Waypoint{Opens: beat.Opens, Seq: e.Seq, Lead: voice.Say(beat.Lead), Result: voice.Say(beat.Result)}
+	if e.Kind == trace.Read {
+		w.Opens = b.sent[e.Msg].Seq
+	}
 
-	// One event cannot take two presses, so the earlier result becomes the lead.
+	// One event cannot take two presses, so the earlier result becomes the lead. A folded attempt instead takes
+	// the beat's own lead, which describes all of it: "B asks for the lock."
 	if last := b.last(); last.Seq >= e.Seq {
 		last.Lead = last.Result
+		if beat.Kind == keyevents.Overlap && last.Opens < e.Seq && w.Lead != "" {
+			last.Lead = w.Lead
+		}
 		last.Result = w.Result
 		return
 	}
@@ -32,8 +39,10 @@ func (b *builder) addBeat(beat *pacing.Caption, e *trace.Event) {
 	switch beat.Kind {
 	case keyevents.Fault, keyevents.Healed:
 		w.Lead = ""
+		w.Opens = e.Seq
 	case keyevents.Expired:
 		w.Lead = ""
+		w.Opens = e.Seq
 		w.Seq = b.lastExpiry(e)
 	}
 
@@ -91,6 +100,9 @@ func (b *builder) introducePause(c *client, pause *trace.Event) {
 
 	if pause.By == trace.ByScenario && firstFault && beforeCharge && afterOwnRead {
 		last.Lead = b.phrases.Say("step.opening", "who", pause.Who)
+		if c.check != nil {
+			last.Lead = b.phrases.Say("step.opening.fenced", "who", pause.Who, "n", c.check.token)
+		}
 		last.Result = b.phrases.Say("step.press")
 		last.Positions = b.positions(c) // in place of the check of its read
 		last.Values = nil

@@ -2,9 +2,45 @@ package stepper
 
 import (
 	"strconv"
+	"strings"
 
 	"lockstep/sim/trace"
 )
+
+// issuedToken returns the fencing token in a message, and reports whether the message is a reply that has one.
+func issuedToken(send *trace.Event) (token string, ok bool) {
+	if send == nil || send.Purpose != trace.ToNumber || !send.OK {
+		return "", false
+	}
+	return strings.CutPrefix(send.Reply, "(integer) ")
+}
+
+// addToken adds a waypoint if e delivers the fencing token that a client is waiting for.
+func (b *builder) addToken(c *client, e *trace.Event) {
+	token, issued := issuedToken(b.sent[e.Msg])
+	if e.Kind != trace.Deliver || !issued || c.phase != trace.PhaseNumber {
+		return
+	}
+
+	request := b.sent[requestOf(e.Msg)]
+	c.attempt.values = []Value{{Fence, b.phrases.Say("step.token.value", "n", token)}}
+	b.add(c, e, ObtainFence, caption{"step.token.ask", "step.token"}, "issuer", request.To, "n", token)
+	b.last().Opens = request.Seq
+}
+
+// addOverruled adds the waypoint for an attempt's second Decide event, with which a client gives up
+// the lock because its fencing token is missing or late.
+func (b *builder) addOverruled(c *client, e *trace.Event) {
+	c.attempt.overruled = true
+	if e.Why == trace.WhyTooLate {
+		b.add(c, e, CheckLock, caption{"step.token.check", "step.token.expired"})
+		return
+	}
+
+	c.attempt.values = []Value{{Fence, b.phrases.Say("step.token.none")}}
+	b.add(c, e, CheckLock, caption{result: "step.token.late"})
+	b.last().Opens = c.phaseOpens
+}
 
 // A fenceCheck is a resource's comparison of a request's fencing token with the highest one before it.
 type fenceCheck struct {

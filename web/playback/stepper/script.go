@@ -28,11 +28,10 @@ const (
 	ReleaseFunction Function = "release"
 )
 
-// The lines of the service. Its other functions have the blocks of the Go listing.
+// The lines of the service, besides ObtainFence and CheckLock. The other functions have the blocks of the Go listing.
 const (
 	CallAcquire      Block = "call-acquire"
 	RetryLater       Block = "retry-later"
-	TakeToken        Block = "take-token"
 	StopBeforeRead   Block = "stop-before-read"
 	ReadStatus       Block = "read-status"
 	IfUnpaid         Block = "if-unpaid"
@@ -62,28 +61,51 @@ type Trait string
 // The traits.
 const (
 	ChargesInvoice Trait = "invoice"       // the listed service describes every client
-	Fenced         Trait = "fenced"        // the lock comes with a fencing token
+	Fenced         Trait = "fenced"        // the service gets a fencing token after the lock
 	FencedRead     Trait = "fenced-read"   // the read carries that token too
 	Checked        Trait = "checked"       // the resource checks it
 	DatabaseCounts Trait = "db-counts"     // the resource issues it
 	TokensRepeat   Trait = "tokens-repeat" // a counter in Redis issues it, so two clients may get the same one
 	StopsAtExpiry  Trait = "stops"         // the client checks its lock's validity during the work
 	HasDeadline    Trait = "deadline"      // Fenced or StopsAtExpiry, which both need the end of that validity
+	Parallel       Trait = "parallel"      // the client asks all nodes at once, and not one after the other
 )
 
 // Traits returns the traits of the code that a client runs. client is its index in the Start event.
 func Traits(events []*trace.Event, client int) []Trait {
-	traits := clientTraits(events, &events[0].Clients[client])
-	for i := range events[0].Clients {
-		other := &events[0].Clients[i]
-		if !runsListedService(events, other) || !slices.Equal(clientTraits(events, other), traits) {
-			return traits
-		}
+	c := &events[0].Clients[client]
+	traits := clientTraits(events, c)
+	runsOtherService := func(other trace.ClientInfo) bool {
+		return !runsListedService(events, &other) || !slices.Equal(clientTraits(events, &other), traits)
 	}
-	return append(traits, ChargesInvoice)
+	if !slices.ContainsFunc(events[0].Clients, runsOtherService) {
+		traits = append(traits, ChargesInvoice)
+	}
+	if asksInParallel(events, string(c.ID)) {
+		traits = append(traits, Parallel)
+	}
+	return traits
 }
 
-// clientTraits returns the traits that do not depend on the other clients.
+// asksInParallel reports whether a client sends its second request before its first has had a reply or
+// timed out. The Start event does not say.
+func asksInParallel(events []*trace.Event, client string) bool {
+	waiting := false
+	for _, e := range events {
+		switch {
+		case e.Kind == trace.Send && e.From == client:
+			if waiting {
+				return true
+			}
+			waiting = true
+		case e.Who == client && waiting && (e.Kind == trace.Deliver || e.Kind == trace.Timeout || e.What == trace.WhatCrash):
+			return false
+		}
+	}
+	return false
+}
+
+// clientTraits returns the traits of one client's service.
 func clientTraits(events []*trace.Event, c *trace.ClientInfo) (traits []Trait) {
 	if c.Stops {
 		traits = append(traits, StopsAtExpiry)

@@ -14,9 +14,10 @@ import (
 type serviceReader struct {
 	phrases phrase.Catalog
 	state   trace.State
-	callers []caller // in the order of the Start event
-	current int      // the index of the client that has moved last
-	charged bool     // a charge has been applied
+	tokens  map[string]string // the fencing token in each reply that has one, by message
+	callers []caller          // in the order of the Start event
+	current int               // the index of the client that has moved last
+	charged bool              // a charge has been applied
 }
 
 // A caller is one client's call of the service.
@@ -33,7 +34,7 @@ type caller struct {
 
 // addScriptPanes completes each waypoint's [ScriptPane], which so far has only the values of an attempt.
 func addScriptPanes(points []Waypoint, events []*trace.Event, phrases phrase.Catalog) {
-	r := serviceReader{phrases: phrases}
+	r := serviceReader{phrases: phrases, tokens: map[string]string{}}
 	for i := range events[0].Clients {
 		r.callers = append(r.callers, caller{index: i, traits: Traits(events, i)})
 	}
@@ -65,6 +66,9 @@ func (r *serviceReader) read(e *trace.Event) {
 	if e.Kind == trace.Expire {
 		r.noteExpiry(e)
 	}
+	if token, issued := issuedToken(e); issued && e.Kind == trace.Send {
+		r.tokens[e.Msg] = token
+	}
 	r.state.Apply(e)
 
 	c := r.callerOf(e)
@@ -74,10 +78,12 @@ func (r *serviceReader) read(e *trace.Event) {
 	switch e.Kind {
 	case trace.Phase:
 		r.startPhase(c, e)
-	case trace.Enter:
-		if e.Fence > 0 {
-			c.note(TakeToken, strconv.FormatInt(e.Fence, 10))
+	case trace.Deliver:
+		if token := r.tokens[e.Msg]; token != "" && c.line == ObtainFence {
+			c.note(ObtainFence, token)
 		}
+	case trace.Decide, trace.Hold:
+		r.checkLock(c, e)
 	case trace.Read:
 		r.noteRead(c, e)
 	case trace.Write:
@@ -105,6 +111,9 @@ func (r *serviceReader) startPhase(c *caller, e *trace.Event) {
 	switch e.Phase {
 	case trace.PhaseReadClock:
 		c.restartAt(CallAcquire)
+	case trace.PhaseNumber:
+		r.acquire(c)
+		c.line = ObtainFence
 	case trace.PhaseRead:
 		c.line = ReadStatus
 	case trace.PhaseWork:
@@ -117,6 +126,27 @@ func (r *serviceReader) startPhase(c *caller, e *trace.Event) {
 		if slices.Contains(c.traits, StopsAtExpiry) {
 			c.line = Charge
 		}
+	}
+}
+
+func (r *serviceReader) acquire(c *caller) {
+	c.acquired = true
+	c.note(CallAcquire, r.phrases.Say("step.note.acquired"))
+}
+
+// checkLock moves a client that has asked for a fencing token to the check after that. A Hold event passes
+// the check, and a Decide event fails it.
+func (r *serviceReader) checkLock(c *caller, e *trace.Event) {
+	if c.line != ObtainFence {
+		return
+	}
+	c.line = CheckLock
+
+	switch e.Why {
+	case trace.WhyTooLate:
+		r.expire(c)
+	case trace.WhyNoNumber:
+		c.note(ObtainFence, r.phrases.Say("step.token.none"))
 	}
 }
 
@@ -136,20 +166,20 @@ func (r *serviceReader) returnFromLock(e *trace.Event) {
 	if c == nil {
 		return
 	}
+	retries := e.Phase == trace.PhaseWait || e.Phase == trace.PhaseGaveUp
 	switch {
 	case e.Kind == trace.Hold:
-		c.acquired = true
-		c.note(CallAcquire, r.phrases.Say("step.note.acquired"))
+		r.acquire(c)
 		if e.At.Local >= e.Until {
 			r.expire(c)
 		}
-	case e.Phase == trace.PhaseWait, e.Phase == trace.PhaseGaveUp:
+	case e.Phase == trace.PhaseDone, retries && c.acquired:
+		c.line = Returned
+	case retries:
 		if c.isInAcquire() {
 			c.note(CallAcquire, "null")
 		}
 		c.line = RetryLater
-	case e.Phase == trace.PhaseDone:
-		c.line = Returned
 	}
 }
 
@@ -289,6 +319,7 @@ func (c *caller) stop() {
 		return
 	case c.line == CallAcquire:
 		c.line = StopBeforeRead
+	case c.line == CheckLock: // it stays, because a fenced service has no other check before its read
 	case c.status == "unpaid" && c.line != Charge:
 		c.line = StopBeforeCharge
 	default:

@@ -2,6 +2,7 @@ package stepper_test
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -62,8 +63,8 @@ func describe(pane stepper.ScriptPane) string {
 func TestScriptPane(t *testing.T) {
 	for _, tt := range []struct{ name, settings, caption, want string }{
 		{
-			"a failed attempt ends inside acquire", "redlock-steps", "The attempt has failed",
-			`[service acquire] B unlock, B call-acquire, A if-unpaid; A acquired, A "unpaid"`,
+			"a failed attempt ends inside acquire", "redlock-steps", "All 5 nodes refuse",
+			`[service acquire] B decide, B call-acquire, A if-unpaid; A acquired, A "unpaid"`,
 		},
 		{
 			"the rival waits for its retry", "redlock-steps", "The charge succeeds",
@@ -80,6 +81,14 @@ func TestScriptPane(t *testing.T) {
 		{
 			"A charges again", "redlock-steps-pause", "pays twice",
 			`[service acquire] A charge, B returned; A lock expired, A "unpaid", A charged again, B released, B "unpaid", B charged`,
+		},
+		{
+			"the token is the service's own step", "redlock-steps-fencing", "A gets fencing token 1",
+			`[service check] A obtain-fence; A acquired, A 1`,
+		},
+		{
+			"the service checks the lock after the token", "redlock-steps-fencing", "A holds the lock and works",
+			`[service check] A check-lock; A acquired, A 1`,
 		},
 		{
 			"the read raises the highest token", "redlock-steps-fencing", "raises the highest fencing token to 2",
@@ -203,26 +212,66 @@ func TestFencingOfWritesAloneCanChargeTwice(t *testing.T) {
 	t.Error("no pause charges the customer twice")
 }
 
-func TestAPauseInsideAcquireKeepsItsVariables(t *testing.T) {
+// pausedAt returns the waypoints of the run with fencing, in which A also pauses for 20 s at an event.
+func pausedAt(t *testing.T, when run.Trigger) []stepper.Waypoint {
+	when.Nth = 1
 	r := runOf("redlock-steps-fencing")
-	atItsToken := &run.Trigger{Kind: trace.Deliver, Who: "invoice-42", Nth: 1}
-	r.Actions = []run.Action{{When: atItsToken, Verb: run.Pause, Of: run.OfClient, Target: "A", For: 20 * trace.Second}}
-	points := waypointsOf(t, play(t, r))
+	r.Actions = []run.Action{{When: &when, Verb: run.Pause, Of: run.OfClient, Target: "A", For: 20 * trace.Second}}
+	return waypointsOf(t, play(t, r))
+}
 
+func TestAPauseInsideAcquireKeepsItsVariables(t *testing.T) {
+	points := pausedAt(t, run.Trigger{Kind: trace.Decide, Who: "A"})
+	for _, caption := range []string{"A pauses", "A resumes"} {
+		values := waypointWith(t, points, caption).Script.Values
+		if want := (stepper.Value{Slot: stepper.Votes, Text: "5 of 5"}); !slices.Contains(values, want) {
+			t.Errorf("at %q: got %v, want %v among them", caption, values, want)
+		}
+	}
+}
+
+func TestALateTokenFailsTheServicesCheck(t *testing.T) {
+	points := pausedAt(t, run.Trigger{Kind: trace.Deliver, Who: "invoice-42"})
+	for caption, want := range map[string]string{
+		"A pauses":                "A obtain-fence paused; A acquired",
+		"expired in the meantime": "A check-lock, B returned; A lock expired, A 1,",
+		"A gives up":              "A release, A call-release, B returned; A lock expired, A 1,",
+	} {
+		if got := describe(waypointWith(t, points, caption).Script); !strings.Contains(got, want) {
+			t.Errorf("at %q: got %s, want %s in it", caption, got, want)
+		}
+	}
+}
+
+func TestOnlyTheFirstAttemptGoesNodeByNode(t *testing.T) {
+	startsAttempt := regexp.MustCompile("Step 1|runs steps|asks for the lock")
 	for _, tt := range []struct {
-		name, caption string
-		slot          stepper.Slot
-		want          string
+		name, scenario string
+		crash          string
+		want           []int // the presses of each attempt
 	}{
-		{"the votes during the pause", "A pauses", stepper.Votes, "5 of 5"},
-		{"ok after the pause", "A resumes", stepper.OK, "true"},
-		{"ok beside a late token", "no fencing token", stepper.OK, "true"},
-		{"the late token", "no fencing token", stepper.Fence, "no token in time"},
+		{name: "a refusal and a success", scenario: "redlock-steps", want: []int{9, 1, 1}},
+		{name: "a second holder", scenario: "redlock-steps-pause", want: []int{9, 1}},
+		{name: "a node is down, and B's success is like A's", scenario: "redlock-steps", crash: "n3", want: []int{9, 9, 1}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			values := waypointWith(t, points, tt.caption).Script.Values
-			if want := (stepper.Value{Slot: tt.slot, Text: tt.want}); !slices.Contains(values, want) {
-				t.Errorf("got %v, want %v among them", values, want)
+			r := runOf(tt.scenario)
+			if tt.crash != "" {
+				r.Actions = []run.Action{{Verb: run.Crash, Target: tt.crash}}
+			}
+
+			var got []int
+			for _, w := range waypointsOf(t, play(t, r)) {
+				text := w.Lead + w.Result
+				if startsAttempt.MatchString(text) {
+					got = append(got, 0)
+				}
+				if startsAttempt.MatchString(text) || strings.Contains(text, "Step ") {
+					got[len(got)-1]++
+				}
+			}
+			if !slices.Equal(got, tt.want) {
+				t.Errorf("the attempts take %v presses, want %v", got, tt.want)
 			}
 		})
 	}
@@ -230,7 +279,7 @@ func TestAPauseInsideAcquireKeepsItsVariables(t *testing.T) {
 
 func TestAcquireHasNoResultWhileItRuns(t *testing.T) {
 	inAcquire := []stepper.Block{
-		stepper.ReadClock, stepper.AskNodes, stepper.ReadClockAgain, stepper.Decide, stepper.ObtainFence, stepper.Hold, stepper.Unlock,
+		stepper.ReadClock, stepper.AskNodes, stepper.ReadClockAgain, stepper.Decide, stepper.Hold, stepper.Unlock,
 	}
 	for _, scenario := range []string{"redlock-steps", "redlock-steps-fencing"} {
 		for name, events := range pausedAtEachStep(t, scenario) {

@@ -1,7 +1,7 @@
 // Package stepper divides a run of Redlock into waypoints, one for each press of the Step button.
 //
-// There is a waypoint after each step of an attempt, after each node's reply, and otherwise at the
-// run's beats. It has a caption, and says which lines of the lock's source have run and what their
+// There is a waypoint after each step of the first attempt, after each node's reply to it, and otherwise
+// at the run's beats. It has a caption, and says which lines of the lock's source have run and what their
 // variables hold. Package sourcepane, in the server, labels the source with the same names. It also has a
 // JavaScript version, with the service that calls the lock: see [ScriptPane].
 package stepper
@@ -25,10 +25,11 @@ const (
 	AskNodes       Block = "ask-nodes"
 	ReadClockAgain Block = "read-clock-again"
 	Decide         Block = "decide"
-	ObtainFence    Block = "obtain-fence"
 	Unlock         Block = "unlock"
 	Hold           Block = "hold"
 	Release        Block = "release"
+	ObtainFence    Block = "obtain-fence" // after acquire has returned
+	CheckLock      Block = "check-lock"   // after the fencing token has come
 )
 
 // The cases of the resource's check of a fencing token. Each has a [Slot] of the same name.
@@ -71,6 +72,7 @@ type Position struct {
 
 // A Waypoint is the outcome of one press.
 type Waypoint struct {
+	Opens        int        // the first event that the caption describes, such as the Send of a request
 	Seq          int        // the last event that has happened
 	Lead, Result string     // the two sentences of the caption; Lead may be empty
 	Positions    []Position // of the clients that have started, first the one that has moved last

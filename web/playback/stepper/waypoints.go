@@ -34,7 +34,8 @@ func Waypoints(events []*trace.Event, captions []pacing.Caption, phrases phrase.
 		b.state.Apply(e)
 	}
 
-	points := append(b.points, Waypoint{Seq: len(events) - 1, Result: phrases.Say("step.end")})
+	end := len(events) - 1
+	points := append(b.points, Waypoint{Opens: end, Seq: end, Result: phrases.Say("step.end")})
 	markPauses(points, events)
 	markBeforeFaults(points, events)
 	addScriptPanes(points, events, phrases)
@@ -74,12 +75,13 @@ type builder struct {
 // A client is the progress of one client.
 type client struct {
 	*trace.ClientInfo
-	index   int
-	phase   string // empty while it is not running
-	block   Block
-	deleted int // the keys that it has deleted in this phase
-	attempt attempt
-	check   *fenceCheck // of its last read or write; nil if the resource checked no token
+	index      int
+	phase      string // empty while it is not running
+	phaseOpens int    // the event that began that phase
+	block      Block
+	deleted    int // the keys that it has deleted in this phase
+	attempt    attempt
+	check      *fenceCheck // of its last read or write; nil if the resource checked no token
 }
 
 // A caption holds the keys of a waypoint's phrases.
@@ -110,6 +112,7 @@ func (b *builder) read(e *trace.Event) {
 		}
 	case trace.Deliver, trace.Timeout:
 		b.addVote(c, e)
+		b.addToken(c, e)
 		b.addFirstRead(c, e)
 	case trace.Decide:
 		b.addDecision(c, e)
@@ -118,6 +121,7 @@ func (b *builder) read(e *trace.Event) {
 	case trace.Write:
 		if e.OK && shop.Is(b.events[0]) { // a shop's beats omit its routine
 			b.add(c, e, Outside, caption{result: "beat.write.sell"})
+			b.last().Opens = b.sent[e.Msg].Seq
 		}
 	case trace.Fault:
 		if e.What == trace.WhatCrash {
@@ -132,8 +136,9 @@ func (b *builder) read(e *trace.Event) {
 func (b *builder) addFirstRead(c *client, e *trace.Event) {
 	reply := b.sent[e.Msg]
 	hasRead := e.Kind == trace.Deliver && reply != nil && reply.Purpose == trace.ToRead && reply.OK
-	if hasRead && (c.block == Hold || c.block == ObtainFence) {
+	if hasRead && (c.block == Hold || c.block == CheckLock) {
 		b.add(c, e, Outside, caption{"beat.enters", "step.read"}, "resource", reply.From)
+		b.last().Opens = b.sent[requestOf(e.Msg)].Seq
 		b.showReadCheck(c, reply.From)
 	}
 }
@@ -143,7 +148,7 @@ func (b *builder) add(c *client, e *trace.Event, block Block, keys caption, args
 	args = append(args, "who", string(c.ID), "of", strconv.Itoa(len(c.Nodes)), "lock", b.phrases.Say("beat.noun.lock"))
 	c.block = block
 
-	w := Waypoint{Seq: e.Seq, Result: b.phrases.Say(keys.result, args...), Positions: b.positions(c)}
+	w := Waypoint{Opens: e.Seq, Seq: e.Seq, Result: b.phrases.Say(keys.result, args...), Positions: b.positions(c)}
 	if keys.lead != "" {
 		w.Lead = b.phrases.Say(keys.lead, args...)
 	}

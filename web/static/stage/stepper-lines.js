@@ -10,8 +10,8 @@ import { all, create } from "../../lib/dom.js";
  * @property {string} block the data-block of its lines, or "" outside the listing
  */
 
-/** The service's lines from the token to the charge, which show the race only together. */
-const RACE_BLOCKS = ["take-token", "read-status", "if-unpaid", "charge"];
+/** The service's lines from the read to the charge, which show the race only together. */
+const RACE_BLOCKS = ["read-status", "if-unpaid", "charge"];
 
 /** @type {(table: string | undefined) => string[][]} Parses lines of tab-separated fields. */
 export function parseRows(table = "") {
@@ -57,8 +57,7 @@ export function highlightLines(listing, positions) {
 }
 
 /**
- * Centers the highlighted lines of each list that cuts them off. scrollIntoView would also scroll
- * the page.
+ * Scrolls each list to its highlighted lines. scrollIntoView would also scroll the page.
  * @param {HTMLElement} parent
  */
 export function revealLines(parent) {
@@ -66,16 +65,48 @@ export function revealLines(parent) {
     const lines = linesToReveal(list);
     if (lines.length === 0) continue;
 
-    const { top } = lines[0].getBoundingClientRect();
-    const { bottom } = lines[lines.length - 1].getBoundingClientRect();
-    const view = list.getBoundingClientRect();
-    if (top >= view.top && bottom <= view.bottom) continue;
-
-    const toCenter = (top + bottom - view.top - view.bottom) / 2;
-    const toLastLine = bottom - view.bottom; // if the lines do not fit, because it has the badge
-    const target = list.scrollTop + Math.max(toCenter, toLastLine);
-    list.scrollTop = list.closest("#script-listing") ? roundToRow(list, target) : target;
+    const onPhone = getComputedStyle(list).getPropertyValue("--frame-compact") === "1";
+    if (onPhone) startAt(list, lines);
+    else center(list, lines);
   }
+}
+
+/** @type {(element: Element | null | undefined) => DOMRect} */
+const boxOf = (element) => element?.getBoundingClientRect() ?? new DOMRect();
+
+/**
+ * Starts the view at the first line from which the rest fit, because the last has the badge.
+ * A function that fits is shown whole.
+ * @type {(list: HTMLElement, lines: HTMLElement[]) => void}
+ */
+function startAt(list, lines) {
+  const view = boxOf(list);
+  /** @type {(first: Element | null, last: Element | null | undefined) => boolean} */
+  const fit = (first, last) => boxOf(last).bottom - boxOf(first).top <= view.height + 1;
+  if (fit(list.firstElementChild, list.lastElementChild)) {
+    list.scrollTop = 0;
+    return;
+  }
+
+  const last = lines.at(-1);
+  const first = lines.find((line) => fit(line, last)) ?? last;
+  list.scrollTop += boxOf(first).top - view.top;
+}
+
+/**
+ * Centers the lines if the list cuts them off.
+ * @type {(list: HTMLElement, lines: HTMLElement[]) => void}
+ */
+function center(list, lines) {
+  const { top } = boxOf(lines[0]);
+  const { bottom } = boxOf(lines.at(-1));
+  const view = boxOf(list);
+  if (top >= view.top && bottom <= view.bottom) return;
+
+  const toCenter = (top + bottom - view.top - view.bottom) / 2;
+  const toLastLine = bottom - view.bottom; // if the lines do not fit, because it has the badge
+  const target = list.scrollTop + Math.max(toCenter, toLastLine);
+  list.scrollTop = list.closest("#script-listing") ? roundToRow(list, target) : target;
 }
 
 /** @type {(list: HTMLElement, offset: number) => number} */

@@ -28,9 +28,11 @@ function withTimeout(request) {
   return Promise.race([request.catch(() => timeout), timeout]);
 }
 
-export async function onEveryNode(command) {
-  if (settings.parallel) return Promise.all(nodes.map((node) => withTimeout(command(node))));
+export function onEveryNode(command) {
+  return Promise.all(nodes.map((node) => withTimeout(command(node))));
+}
 
+export async function nodeByNode(command) {
   const replies = [];
   for (const node of nodes) replies.push(await withTimeout(command(node)));
   return replies;
