@@ -39,8 +39,8 @@ type content struct {
 	groups   []playground.Group
 	talks    []*talks.Talk
 
-	watchVersion string   // identifies this load; empty without --watch
-	problems     []string // "PATH:LINE: text" for each mistake in the user's files
+	version  string   // identifies this load; empty unless the server reloads
+	problems []string // "PATH:LINE: text" for each mistake in the user's files
 }
 
 // loadContent loads everything that is valid and logs the rest. Each step builds on the earlier
@@ -51,8 +51,8 @@ func (c *serveCommand) loadContent(log *slog.Logger) (*content, error) {
 		return nil, err
 	}
 	loaded := new(content)
-	if c.Watch {
-		loaded.watchVersion = rand.Text()
+	if c.reloads() {
+		loaded.version = rand.Text()
 	}
 
 	if err := loaded.loadYAML(l); err != nil {

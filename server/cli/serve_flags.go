@@ -15,11 +15,13 @@ import (
 type serveCommand struct {
 	Addr     string `placeholder:"HOST:PORT" default:"${addr}" env:"LOCKSTEP_ADDR" help:"Address to listen on. Use :8080 for all interfaces, or port 0 for any free port. Default: ${default}."`
 	dataFlag `embed:""`
-	Watch    bool `env:"LOCKSTEP_WATCH" help:"For authors: reload when a file is saved, and show errors in the page. Without --data, reads ./lessons."`
+	Lessons  string `placeholder:"DIR" env:"LOCKSTEP_LESSONS" help:"Folder of your own talks and lessons, such as ./lessons. Rooms and classes stay in the data folder. Default: lessons in the data folder."`
+	Watch    bool   `env:"LOCKSTEP_WATCH" help:"For authors: reload when a file is saved, and show errors in the page. Without --data or --lessons, reads ./lessons."`
 
 	TLSCert         string   `group:"Public server:" name:"tls-cert" placeholder:"FILE" env:"LOCKSTEP_TLS_CERT" help:"Serve HTTPS with this PEM certificate chain."`
 	TLSKey          string   `group:"Public server:" name:"tls-key" placeholder:"FILE" env:"LOCKSTEP_TLS_KEY" help:"PEM private key for --tls-cert."`
-	InstructorToken string   `group:"Public server:" placeholder:"TOKEN" env:"LOCKSTEP_INSTRUCTOR_TOKEN" help:"Token required to open a room (a live talk), create a class or read your own talks. By default, serve asks for none."`
+	InstructorToken string   `group:"Public server:" placeholder:"TOKEN" env:"LOCKSTEP_INSTRUCTOR_TOKEN" help:"Token required to open a room (a live talk), create a class or read your own talks. Without one, serve lets anyone open a room or create a class, and refuses your own talks."`
+	HostKey         string   `group:"Public server:" placeholder:"KEY" env:"LOCKSTEP_HOST_KEY" help:"The host's own secret. Enter it in place of a class's lost instructor link, to replace that link."`
 	TrustedProxy    []string `group:"Public server:" placeholder:"CIDR" env:"LOCKSTEP_TRUSTED_PROXY" help:"Proxies whose X-Forwarded-* headers are trusted, such as 127.0.0.1 or 10.0.0.0/8."`
 	PublicURL       string   `group:"Public server:" name:"public-url" placeholder:"URL" env:"LOCKSTEP_PUBLIC_URL" help:"URL that browsers use. Set it if a proxy serves Lockstep under a path or rewrites the Host header."`
 	FrameAncestors  []string `group:"Public server:" placeholder:"SITE" env:"LOCKSTEP_FRAME_ANCESTORS" help:"Sites that may embed public pages: origins such as https://lms.example.org, self or none. By default, any site can."`
@@ -67,6 +69,9 @@ func (c *serveCommand) options() (o serveOptions, err error) {
 	}
 	if c.MaxClasses < 0 {
 		return o, usagef("--max-classes: %d: expected 0 or more", c.MaxClasses)
+	}
+	if c.HostKey != "" && c.HostKey == c.InstructorToken {
+		return o, usagef("--host-key: it is the same as the instructor token, so every instructor could take over any class; choose another key")
 	}
 	if o.public, err = parsePublicURL(c.PublicURL); err != nil {
 		return o, err

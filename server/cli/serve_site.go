@@ -27,7 +27,8 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 		Habits:       content.pitfalls,
 		Groups:       content.groups,
 		Talks:        content.talks,
-		WatchVersion: content.watchVersion,
+		FilesVersion: content.version,
+		WatchVersion: c.watchVersion(content),
 
 		Assets:         s.assets,
 		Runs:           s.pool,

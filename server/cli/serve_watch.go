@@ -19,8 +19,8 @@ import (
 // contentData returns the folder that holds lessons/. Plain --watch reads the current
 // folder, where lockstep new writes, but stores nothing there.
 func (c *serveCommand) contentData() dataFlag {
-	if c.teaching != nil && c.teaching.lessons != "" {
-		return dataFlag{Data: c.teaching.lessons, isLessons: true}
+	if c.Lessons != "" {
+		return dataFlag{Data: c.Lessons, isLessons: true}
 	}
 	if c.Watch && c.choice.defaultOf != "" {
 		return dataFlag{Data: "."}
@@ -28,9 +28,12 @@ func (c *serveCommand) contentData() dataFlag {
 	return c.dataFlag
 }
 
+// reloads reports whether the server loads an author's files again when they are saved.
+func (c *serveCommand) reloads() bool { return c.Watch || c.teaching != nil }
+
 // newWatcher returns nil for serve without --watch.
 func (c *serveCommand) newWatcher() *filewatch.Watcher {
-	if !c.Watch && c.teaching == nil {
+	if !c.reloads() {
 		return nil
 	}
 	paths := []string{c.contentData().lessons()}
@@ -40,6 +43,14 @@ func (c *serveCommand) newWatcher() *filewatch.Watcher {
 	// The folder of --lessons may hold the database, which changes with every vote.
 	ignored := func(name string) bool { return userfiles.Ignored(name) || strings.HasPrefix(name, "lockstep.db") }
 	return filewatch.New(ignored, paths...)
+}
+
+// watchVersion returns the version for which pages poll, or "" without --watch.
+func (c *serveCommand) watchVersion(content *content) string {
+	if !c.Watch {
+		return ""
+	}
+	return content.version
 }
 
 // reloader replaces a running server's content.
@@ -135,7 +146,7 @@ func (r *reloader) publish(ctx context.Context, next *content) error {
 	}
 	r.services.pool.ReloadLibrary(next.library)
 	r.services.hub.Reload(next.phrases, challenge.Grader{Course: next.course})
-	r.handler.Store(&watch.Build{Version: next.watchVersion, Pages: pages, Library: next.library, Problems: next.problems})
+	r.handler.Store(&watch.Build{Version: r.command.watchVersion(next), Pages: pages, Library: next.library, Problems: next.problems})
 	r.problems = next.problems
 	r.tellInstructor(teachmode.FileStatus{Problems: next.problems})
 	r.retire()

@@ -29,8 +29,6 @@ const (
 
 // teachCommand is serve with a laptop's defaults. The commands struct sets those of the flags.
 type teachCommand struct {
-	Lessons string `placeholder:"DIR" env:"LOCKSTEP_LESSONS" help:"Folder of your own talks and lessons, such as ./lessons. Rooms and classes stay in the data folder. Default: lessons in the data folder."`
-
 	serveCommand `embed:""`
 }
 
@@ -38,8 +36,6 @@ type teachCommand struct {
 type teaching struct {
 	anyPort  bool // nothing depends on the port, so a busy one can be replaced
 	busyPort int  // the port that was replaced, or 0
-
-	lessons string // the folder of --lessons, or ""
 
 	*teachmode.Laptop // set by start
 }
@@ -57,12 +53,6 @@ func (c *teachCommand) Run(env *environment, parsed *kong.Context) error {
 		return usagef("--addr: %q: teach must also answer at localhost; leave out the host, and choose the phones' address on the page or with --public-url", c.Addr)
 	}
 
-	var err error
-	if c.Lessons != "" {
-		if c.teaching.lessons, err = findLessons(c.Lessons); err != nil {
-			return err
-		}
-	}
 	if c.Redis != "" && !isFlagGiven(parsed, "demos") {
 		c.Demos = false
 	}

@@ -80,6 +80,14 @@ func (c *teachClient) waitFor(path, text string) {
 	}
 }
 
+// filesVersion returns the version of the instructor's files that a room's page announces, or "".
+func (c *teachClient) filesVersion(room string) string {
+	page, _ := c.send("GET", room, nil)
+	_, rest, _ := strings.Cut(page, ` data-version="`)
+	version, _, _ := strings.Cut(rest, `"`)
+	return version
+}
+
 func TestTheTutorialsTalkIsGivenAndEdited(t *testing.T) {
 	testenv.NeedGenerated(t)
 	tutorial, err := os.ReadFile("../../docs/authoring.md")
@@ -104,6 +112,7 @@ func TestTheTutorialsTalkIsGivenAndEdited(t *testing.T) {
 	instructor.waitFor("/zh/teach", "Why we charged twice")
 	_, room := instructor.send("POST", "/en/room/open", url.Values{"talk": {"week-1"}})
 	instructor.waitFor(room, "billing/charge-once")
+	firstVersion := instructor.filesVersion(room)
 
 	saveFile(t, ".", file, strings.Replace(string(talk), "from:", "form:", 1))
 	instructor.waitFor("/en/teach", file+":10: ")
@@ -119,6 +128,9 @@ func TestTheTutorialsTalkIsGivenAndEdited(t *testing.T) {
 	saveFile(t, ".", "talks.yaml", "\n"+badList)
 	saveFile(t, ".", file, strings.Replace(string(talk), slide, "An edited slide.", 1))
 	instructor.waitFor(room, "An edited slide.")
+	if instructor.filesVersion(room) == firstVersion {
+		t.Error("after an edit, the room's page has the same version, so the other screens would not follow")
+	}
 	instructor.waitFor("/en/teach", "may be missing below")
 	if entries, _ := os.ReadDir("."); len(entries) != 1 {
 		t.Errorf("teach created files beside the lessons: %v", entries)

@@ -71,6 +71,7 @@ type Config struct {
 	Ready          func() error  // reports why rooms cannot be stored; nil for always ready
 	FrameAncestors string        // CSP sources that may embed public pages; empty for any
 	RoomKeep       time.Duration // retention after a room ends; 0 hides the deletion date
+	FilesVersion   string        // changes when the author's files are reloaded, so that a room's pages follow; empty if they never are
 	WatchVersion   string        // makes pages poll /watch and reload when it changes; empty for none
 	InMemory       bool          // rooms and synced progress are lost when the server stops, and there are no classes
 

@@ -38,7 +38,7 @@ func roomFeatures(c *site.Config, shared site.Shared, content *roomContent) ([]f
 	pages := &roomPages{
 		classes:  classRooms,
 		loader:   loader,
-		views:    &roomViewBuilder{content: content, stage: shared.Stage, library: c.Library, runs: c.Runs, buildID: c.Build},
+		views:    &roomViewBuilder{content: content, stage: shared.Stage, library: c.Library, runs: c.Runs, buildID: c.Build, filesVersion: c.FilesVersion},
 		forms:    forms,
 		keep:     c.RoomKeep,
 		inMemory: c.InMemory,

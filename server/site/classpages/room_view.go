@@ -61,7 +61,7 @@ type roomView struct {
 	Role    string // roleViewer, roleProjector or rolePresenter
 	Socket  string // relative URL of the room's WebSocket
 	Build   string // see site.Config.Build
-	Version string // see site.Config.WatchVersion
+	Version string // see site.Config.FilesVersion
 	Run     string // relative URL of the presenter's branches; append a scene's index
 
 	roomSceneView     // always set

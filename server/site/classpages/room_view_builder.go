@@ -23,6 +23,9 @@ type roomViewBuilder struct {
 	library *scenario.Library
 	runs    site.Runs
 	buildID string
+
+	filesVersion string // see site.Config.FilesVersion
+
 	printed sync.Map // caches the handout's pages, by printKey
 }
 
@@ -128,7 +131,6 @@ func (b *roomViewBuilder) buildScene(ctx context.Context, req *roomRequest, role
 		return nil, err
 	}
 	page := &roomData{StageData: stage}
-	version := page.WatchVersion
 	b.adaptToRoom(req, page)
 
 	langRoot := strings.Repeat("../", strings.Count(path, "/"))
@@ -138,7 +140,7 @@ func (b *roomViewBuilder) buildScene(ctx context.Context, req *roomRequest, role
 		Role:    role,
 		Socket:  langRoot + "../room/" + code + "/ws",
 		Build:   b.buildID,
-		Version: version,
+		Version: b.filesVersion,
 		Run:     "run?scene=",
 		roomSceneView: roomSceneView{
 			Scene:  req.index,

@@ -23,12 +23,18 @@ func findLessons(dir string) (string, error) {
 	return dir, unreadableFolder(dir)
 }
 
-// announceLessons names the folder of lessons that teach reads, and those of the others that exist.
-func announceLessons(out io.Writer, used dataFlag, others ...string) {
+// announceLessons names the folder of lessons that the server reads, and those of the others that exist.
+func (c *serveCommand) announceLessons(out io.Writer, others ...string) {
+	afterSaving := "restart the server"
+	if c.reloads() {
+		afterSaving = "reload the page"
+	}
+
+	used := c.contentData()
 	var named []os.FileInfo
 	if info, err := os.Stat(used.lessons()); err == nil && used.Data != "" {
 		named = append(named, info)
-		fmt.Fprintf(out, "Your talks and lessons are read from the folder %s. After saving a file, reload the page.\n", shellQuote(used.lessons()))
+		fmt.Fprintf(out, "Your talks and lessons are read from the folder %s. After saving a file, %s.\n", shellQuote(used.lessons()), afterSaving)
 	}
 	for _, path := range others {
 		info, err := os.Stat(path)
