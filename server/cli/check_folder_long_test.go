@@ -28,8 +28,7 @@ func TestCheckFolder(t *testing.T) {
 	}))
 	out := filepath.ToSlash(checkOutput(t, 1, ".", "--exclude", "old/"))
 	for _, want := range []string{
-		"src/lock.js:5: error: A deletes B’s lock (owner-only-release)\n    4 |   if (!await",
-		"  > 5 |   try { await job() }",
+		"src/lock.js:5: error: A deletes B’s lock (owner-only-release)\n  > 5 | try { await job() }",
 		"Files that call a lock and have no finding of their own: 1 checked,",
 		"Errors: 1, warnings: 0, allowed: 0. Files: 2 checked, 0 checked in part, 0 not checked. Files searched: 4.\n",
 	} {

@@ -52,8 +52,5 @@ func (sf *sourceFiles) programsOf(r *run.Run) func(file string) (string, bool) {
 // line returns a line of a run's program without its indentation or passwords, or "".
 func (sf *sourceFiles) line(r *run.Run, at lockcheck.Position) string {
 	source, _ := sf.of(r)(at.File)
-	if lines := strings.Split(source, "\n"); at.Line >= 1 && at.Line <= len(lines) {
-		return checkreport.HidePasswords(strings.TrimSpace(lines[at.Line-1]))
-	}
-	return ""
+	return checkreport.Excerpt(strings.Split(source, "\n"), at.Line)
 }

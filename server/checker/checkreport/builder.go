@@ -22,7 +22,7 @@ type Builder struct {
 	Locate  func(lockcheck.Position) Position
 	Link    func(lockcheck.Replay) string
 
-	// Lines returns the lines of a program's file, for code frames and lockstep-allow comments.
+	// Lines returns the lines of a program's file, for excerpts and lockstep-allow comments.
 	// It may be nil.
 	Lines func(file string) []string
 }
@@ -168,7 +168,7 @@ func (b *Builder) Finding(f lockcheck.Finding, lesson string) Finding {
 		Fix:      b.Say(f.Advice()),
 		Lesson:   lesson,
 		Replay:   b.replay(f.Replay),
-		frame:    frame(source, f.Line),
+		excerpt:  Excerpt(source, f.Line),
 		comment:  HidePasswords(allowingComment(source, f.Line, f.ID)),
 	}
 	for _, line := range f.Commands {

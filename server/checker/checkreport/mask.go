@@ -11,7 +11,7 @@ import (
 
 // A Mask hides the values of --env, which may be secrets, in text that quotes a run. With
 // APP_SECRET=hunter2, the key "lock:hunter2" becomes "lock:$APP_SECRET". The zero Mask hides only
-// the passwords in URLs.
+// what [HidePasswords] does.
 type Mask struct {
 	secrets []secret // the longest first, because one value may contain another
 }
@@ -47,7 +47,7 @@ func NewMask(variables map[string]string) Mask {
 	return m
 }
 
-// Hide replaces each value in text with the name of its variable, and masks the passwords in other URLs.
+// Hide replaces each value in text with the name of its variable, and masks other passwords.
 func (m Mask) Hide(text string) string {
 	if len(m.secrets) == 0 {
 		return HidePasswords(text)

@@ -22,11 +22,32 @@ var (
 	onlyPassword = regexp.MustCompile(`(?i)((?:redis|valkey)s?://)[^\s:/$` + quotes + `]+@`)
 
 	queryPassword = regexp.MustCompile(`(?i)([?&]\w*password=)[^\s&#` + quotes + `]+`)
+
+	// literalPassword matches a string that is given as a password, as in { password: env.PASSWORD || 'hunter2' }.
+	// The first group is what leads up to the string.
+	literalPassword = regexp.MustCompile(`(?i)(password['"]?]?` + givenAs + `)(?:` + strings.Join(passwordStrings, "|") + `)`)
+
+	// passwordStrings has a pattern for each kind of quote. A string that starts with a space is more
+	// likely the gap between two, as in 'Wrong password: ' + name + '.'.
+	passwordStrings = []string{
+		`'[^\s'](?:\\.|[^'\n])*['…]`,
+		`"[^\s"](?:\\.|[^"\n])*["…]`,
+		"`[^\\s`$][^`\\n]*[`…]",
+	}
 )
 
-// HidePasswords masks the password of each URL in a text, so that redis://:hunter2@host becomes
-// redis://:***@host. An excerpt of a program ends up in CI logs and issues.
+// givenAs matches what stands between a name and its value or default: an operator, and any other sources of the value.
+const givenAs = `\s*(?:[:=]|(?:\|\||\?\?)=?)\s*(?:[\w.?]+\s*(?:\|\||\?\?)\s*)*`
+
+// HidePasswords masks the passwords in a text's URLs and options, so that redis://:hunter2@host becomes
+// redis://:***@host, and password: 'hunter2' becomes password: '***'. Text that quotes a program ends up
+// in CI logs, in issues and with the provider of the tutor's model.
 func HidePasswords(text string) string {
+	text = hideInURLs(text)
+	return literalPassword.ReplaceAllString(text, "${1}'***'")
+}
+
+func hideInURLs(text string) string {
 	parts := strings.Split(text, "://")
 	if len(parts) == 1 {
 		return text

@@ -1,9 +1,6 @@
 package checkreport
 
-import (
-	"strings"
-	"testing"
-)
+import "testing"
 
 func TestHidePasswords(t *testing.T) {
 	for _, tt := range []struct{ name, text, want string }{
@@ -19,6 +16,12 @@ func TestHidePasswords(t *testing.T) {
 		{"shortened", `SET redis://:hunt… NX`, `SET redis://:***… NX`},
 		{"a variable with a default", "`redis://:${env.PASSWORD||'hunter2'}@cache`", "`redis://:***@cache`"},
 		{"a default between spaces", "`redis://:${env.PASSWORD || 'hunter2'}@cache`", "`redis://:***@cache`"},
+		{"an option", `new Redis({ password: "hun\"ter2", db: "1" })`, `new Redis({ password: '***', db: "1" })`},
+		{"an option's default", `{ password: env.SECRET || 'hunter2' }`, `{ password: env.SECRET || '***' }`},
+		{"a variable's default", `env['REDIS_PASSWORD'] ?? 'hunter2'`, `env['REDIS_PASSWORD'] ?? '***'`},
+		{"a constant", "const redisPassword = `hunter2`;", `const redisPassword = '***';`},
+		{"JSON", `{"password":"hunter2"}`, `{"password":'***'}`},
+		{"a shortened option", `{ password: 'hunt…`, `{ password: '***'`},
 	} {
 		if got := HidePasswords(tt.text); got != tt.want {
 			t.Errorf("%s: got %s, want %s", tt.name, got, tt.want)
@@ -26,13 +29,16 @@ func TestHidePasswords(t *testing.T) {
 	}
 }
 
-func TestHidePasswordsLeavesOtherURLs(t *testing.T) {
+func TestHidePasswordsLeavesOtherText(t *testing.T) {
 	for _, text := range []string{
 		`new Redis('redis://cache:6379'); // ask ops@example.org`,
 		`fetch('http://localhost:3000/users/@me')`,
 		"`redis://:${process.env.PASSWORD}@cache`",
 		"`redis://${host}:${port}`",
 		`ssh://git@example.org/shop.git`,
+		`{ password: process.env.PASSWORD, host: 'cache' }`,
+		`{ password: '', host: 'cache' }`,
+		`throw new Error('Wrong password: ' + name + '.')`,
 	} {
 		if got := HidePasswords(text); got != text {
 			t.Errorf("got %s, want %s", got, text)
@@ -40,9 +46,11 @@ func TestHidePasswordsLeavesOtherURLs(t *testing.T) {
 	}
 }
 
-func TestFrameMasksAPasswordBeforeItCutsTheLine(t *testing.T) {
-	line := strings.Repeat("x", frameWidth-20) + " redis://:hunter2/hunter2/hunter2@cache"
-	if got := frame([]string{line}, 1)[0].text; strings.Contains(got, "hunt") {
-		t.Errorf("got %s, want no part of the password", got)
+func TestExcerpt(t *testing.T) {
+	lines := []string{"const secret = 'hunter2';", "\tnew Redis('redis://:hunter2@cache'); \r", "login('hunter2');"}
+	for line, want := range map[int]string{0: "", 2: "new Redis('redis://:***@cache');", 4: ""} {
+		if got := Excerpt(lines, line); got != want {
+			t.Errorf("line %d: got %q, want %q", line, got, want)
+		}
 	}
 }

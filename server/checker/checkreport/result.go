@@ -108,14 +108,9 @@ type Finding struct {
 	// Commands show what happened if the clients were real processes.
 	Commands []string `json:"commands,omitempty"`
 
-	frame    []sourceLine
+	excerpt  string // its source line
 	comment  string // the comment that allows it, if there is one
 	repeated bool   // another result reports it
-}
-
-type sourceLine struct {
-	number int
-	text   string
 }
 
 // NotChecked is a requirement that neither passed nor failed.

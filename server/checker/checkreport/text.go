@@ -105,7 +105,7 @@ func (t Text) Finding(f *Finding) []string {
 		return []string{headline}
 	}
 
-	lines := slices.Concat([]string{headline}, t.frame(f, color), t.indented(1, f.Commands...), t.indented(1, f.Detail, f.Fix))
+	lines := slices.Concat([]string{headline}, t.excerpt(f, color), t.indented(1, f.Commands...), t.indented(1, f.Detail, f.Fix))
 	if t.detailed() {
 		lines = append(lines, t.indented(1, t.Lesson(f.Lesson))...)
 	}

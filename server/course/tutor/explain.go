@@ -159,11 +159,10 @@ func (c *Context) sourceLine(say phrase.Catalog, n int) string {
 	if c.Run != nil {
 		program = c.Run.Program()
 	}
-	lines := strings.Split(program, "\n")
-	if n < 1 || n > len(lines) || lines[n-1] == "" {
+	line := checkreport.Excerpt(strings.Split(program, "\n"), n)
+	if line == "" {
 		return ""
 	}
-	line := checkreport.HidePasswords(strings.TrimSpace(lines[n-1]))
 	code := invisible.Escape(truncate.Runes(line, maxSourceLine))
 	return say.Say("ask.why.line", "n", strconv.Itoa(n), "code", code)
 }

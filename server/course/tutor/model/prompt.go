@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/server/checker/checkreport"
 	"lockstep/server/course/exercise"
 	"lockstep/server/course/tutor"
 	"lockstep/sim/causality"
@@ -91,6 +92,7 @@ func (s Site) runEditedCode(ctx context.Context, req *request, page *tutor.Conte
 
 // prompt returns the messages for a request: the system prompt, the last turns of the conversation,
 // and the question with its reference material. codeErr is why the learner's code does not run.
+// Passwords are masked in all of them.
 func (s Site) prompt(req *request, page *tutor.Context, hits []tutor.Hit, codeErr error) []message {
 	code, codePrompt := s.codeOf(page)
 
@@ -103,7 +105,7 @@ func (s Site) prompt(req *request, page *tutor.Context, hits []tutor.Hit, codeEr
 	}
 	messages := []message{{Role: "system", Content: system}}
 	add := func(role, content string) {
-		messages = append(messages, message{Role: role, Content: content})
+		messages = append(messages, message{Role: role, Content: checkreport.HidePasswords(content)})
 	}
 
 	for _, t := range req.History[max(0, len(req.History)-maxTurns):] {
@@ -111,6 +113,7 @@ func (s Site) prompt(req *request, page *tutor.Context, hits []tutor.Hit, codeEr
 		add("assistant", truncate.Bytes(cmp.Or(t.Answer, "…"), maxTurnText))
 	}
 
+	code = checkreport.HidePasswords(code) // before a cut can make one unrecognizable
 	material := s.courseMaterial(page, hits) + s.runMaterial(req, page) + tagged("code", code, maxCode)
 	if codeErr != nil {
 		material += tagged("result", "The code does not run: "+codeErr.Error(), maxVerdict)

@@ -38,6 +38,21 @@ func TestPrompt(t *testing.T) {
 	}
 }
 
+func TestPromptHasNoPassword(t *testing.T) {
+	const url = "redis://:hunter2@cache"
+	req := about("late-charge")
+	req.Question = "Why does " + url + " fail?"
+	req.Code = "console.log('" + url + "');\nconst options = { password: 'hunter2' };\n" + lessons.DefaultProgram
+	req.Task = &tutor.Task{Kind: tutor.LockCheck, Text: "Errors", Feedback: []string{url}}
+	req.History = []turn{{url, url}}
+
+	prompt := start(t, says("Yes")).promptFor(req)
+	wantContains(t, prompt, "console.log('redis://:***@cache')")
+	if strings.Contains(prompt, "hunter2") {
+		t.Errorf("the prompt has the password:\n%s", prompt)
+	}
+}
+
 func TestPromptIsBounded(t *testing.T) {
 	req := about("late-charge")
 	long := strings.Repeat("锁", 4000)
