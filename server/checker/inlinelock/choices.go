@@ -43,6 +43,9 @@ type Choices struct {
 	script bool   // the function is the top-level code, which no driver calls
 	alone  bool   // the trial has no rival
 	nested string // the await among Skipped that asks for the lock again
+
+	renumbered []string // in a trial: the stand-ins that convert to number
+	number     int64
 }
 
 func (c Choices) clone() Choices {
@@ -103,6 +106,9 @@ func (c Choices) Statements(client func(suggested string) string) (lines []strin
 	}
 	if c.Numbers > 0 {
 		call("numbers", strconv.Itoa(c.Numbers))
+	}
+	if len(c.renumbered) > 0 {
+		call("renumber", append([]string{strconv.FormatInt(c.number, 10)}, each(c.renumbered, jsscan.Quote)...)...)
 	}
 	if c.Doubts {
 		call("doubt", "["+strings.Join(each(c.KnownCalls, jsscan.Quote), ", ")+"]")

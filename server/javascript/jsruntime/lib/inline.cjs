@@ -290,6 +290,8 @@ module.exports = function install(sites) {
     keepFields,
     /** Gives one value to all stand-ins in arithmetic. @param {number} number */
     numbers: (number) => void (settings.number = number),
+    /** Makes some stand-ins convert to another number. @param {number} number @param {...string} names */
+    renumber: (number, ...names) => names.forEach((name) => settings.renumbered.set(name, number)),
     /** Reverses the default guesses for the other conditions, and makes all other calls of stand-ins throw. @param {string[]} knownCalls */
     doubt(knownCalls) {
       doubts = true;

@@ -56,6 +56,8 @@ const settings = {
   unique: [],
   /** The value of every stand-in in arithmetic, or 0. */
   number: 0,
+  /** The numbers of particular stand-ins, by name. @type {Map<string, number>} */
+  renumbered: new Map(),
   /** The label of the await that began last. */
   site: "",
   /** If set, the calls that are not in it throw. @type {Set<string> | undefined} */
@@ -80,6 +82,7 @@ function convert(name, hint) {
   let number = numberOf(name);
   if (hint === "number" && INTERVALS.test(lastPart(name))) number = /sec/i.test(lastPart(name)) ? 1 : 1000;
   if (hint === "number" && settings.number) number = settings.number;
+  number = settings.renumbered.get(name) ?? number;
   if (hint === "string") texts.set(String(number), name);
   settings.record("converted", name, String(number), hint === "number");
   return hint === "string" ? String(number) : number;
