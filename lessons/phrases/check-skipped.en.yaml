@@ -6,7 +6,7 @@ check.skip.steps: "This part of the lock has more than {max} steps, and only the
 check.skip.no-ttl: "The key has no TTL."
 check.skip.no-lease: "The lock does not expire before the test run ends."
 check.skip.no-key: "The client holds no Redis key of its own while it works."
-check.skip.no-release: "The code has no release function."
+check.skip.no-release: "The code does not release the lock after successful work."
 check.skip.acquires-again: "After its work, the client asks for the lock that it still holds, with {command}."
 check.skip.stray-renewal: "A timer sends {command} during the work, but it does not renew the lock. If it is meant to, check its arguments."
 check.skip.other-lease: "Line {line} renews a different lock, {key}. Check that key as a lock of its own."

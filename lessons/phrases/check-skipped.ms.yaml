@@ -5,7 +5,7 @@ check.skip.steps: "Kunci mempunyai lebih daripada {max} langkah di sini, dan han
 check.skip.no-ttl: "Key tiada TTL."
 check.skip.no-lease: "Kunci tidak luput dalam tempoh satu larian."
 check.skip.no-key: "Klien tidak memegang key Redis sendiri semasa bekerja."
-check.skip.no-release: "Kod tiada fungsi untuk melepaskan kunci."
+check.skip.no-release: "Kod tidak melepaskan kunci selepas kerja berjaya."
 check.skip.acquires-again: "Selepas kerjanya, klien meminta kunci yang masih dipegangnya, dengan {command}."
 check.skip.stray-renewal: "Pemasa menghantar {command} semasa kerja berjalan, tetapi TTL kunci tidak berubah. Jika tujuannya memperbaharui kunci, semak argumennya."
 check.skip.other-lease: "Baris {line} memperbaharui {key}, yang dipegang oleh proses secara berasingan daripada kunci ini. Semak pajakan itu secara berasingan."

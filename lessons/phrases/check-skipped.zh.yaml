@@ -5,7 +5,7 @@ check.skip.steps: "这部分超过 {max} 个步骤，只探测了前 {max} 个�
 check.skip.no-ttl: "键没有过期时间。"
 check.skip.no-lease: "锁在一次运行的时限内不会过期。"
 check.skip.no-key: "客户端执行业务时没有持有自己的 Redis 键。"
-check.skip.no-release: "代码中没有解锁函数。"
+check.skip.no-release: "业务执行成功后，代码不释放锁。"
 check.skip.acquires-again: "业务结束后，客户端通过 {command} 再次请求它仍然持有的锁。"
 check.skip.stray-renewal: "业务执行期间，定时器发送了 {command}，但锁没有续期。如果它是用来续期的，请检查参数。"
 check.skip.other-lease: "第 {line} 行续期的是 {key}，进程单独持有它，与这把锁无关。请单独检查那个租约。"

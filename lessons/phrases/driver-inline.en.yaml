@@ -5,7 +5,7 @@ driver.inline.assume.synchronous: "{function} awaits nothing while it holds the 
 driver.inline.assume.method: "{function} is a method decorator. The driver applies it to a method that calls work()."
 driver.inline.assume.stand-ins: "The arguments and any missing services are replaced by stand-ins (stubs). Every client gets the same ones."
 driver.inline.assume.twins: "Lockstep also treats the same call as protected work on these lines: {lines}."
-driver.inline.assume.no-release: "{function} leaves {key} to expire, so release is not checked."
+driver.inline.assume.no-release: "{function} is meant to leave {key} to expire after successful work."
 driver.inline.assume.outside: "A client that did not acquire the lock also reaches these lines, so they do not count as the protected work: {lines}."
 driver.inline.assume.unawaited: "The calls at these lines are not awaited: {lines}. If one is asynchronous, it may finish after the release."
 driver.inline.assume.skipped: "The calls at these lines cannot run without real data, so stand-ins (stubs) replace them: {lines}."

@@ -5,7 +5,7 @@ driver.inline.assume.synchronous: "{function} tidak menunggu apa-apa semasa meme
 driver.inline.assume.method: "{function} ialah decorator kaedah. Pemacu menggunakannya pada kaedah yang memanggil work()."
 driver.inline.assume.stand-ins: "Argumen dan servis yang tiada diisi dengan pengganti (stub). Setiap klien mendapat pengganti yang sama."
 driver.inline.assume.twins: "Panggilan yang sama pada baris ini juga dikira sebagai kerja: {lines}."
-driver.inline.assume.no-release: "{function} membiarkan {key} luput, jadi langkah melepaskan kunci tidak disemak."
+driver.inline.assume.no-release: "{function} sengaja membiarkan {key} luput selepas kerja berjaya."
 driver.inline.assume.outside: "Klien yang tidak memperoleh kunci juga sampai ke baris ini, jadi baris ini tidak dikira sebagai kerja: {lines}."
 driver.inline.assume.unawaited: "Panggilan pada baris ini tidak ditunggu dengan await: {lines}. Jika tak segerak, panggilan itu mungkin selesai selepas kunci dilepaskan."
 driver.inline.assume.skipped: "Panggilan pada baris ini tidak dapat berjalan tanpa data sebenar, jadi pengganti digunakan: {lines}."

@@ -5,7 +5,7 @@ driver.inline.assume.synchronous: "{function} 持有锁期间没有 await 任何
 driver.inline.assume.method: "{function} 是方法装饰器，驱动代码把它用在一个调用 work() 的方法上。"
 driver.inline.assume.stand-ins: "参数和缺失的服务由替代实现（stub）代替，所有客户端使用相同的替代实现。"
 driver.inline.assume.twins: "以下各行的相同调用也算作业务逻辑：{lines}。"
-driver.inline.assume.no-release: "{function} 不释放 {key}，而是等它过期，因此不检查释放。"
+driver.inline.assume.no-release: "业务执行成功后，{function} 有意不释放 {key}，而是等它过期。"
 driver.inline.assume.outside: "未获取到锁的客户端也会执行以下各行，因此它们不算作业务逻辑：{lines}。"
 driver.inline.assume.unawaited: "以下各行的调用没有被 await：{lines}。如果调用是异步的，它可能在释放锁之后才结束。"
 driver.inline.assume.skipped: "以下各行的调用缺少真实数据就无法运行，因此由替代实现代替：{lines}。"

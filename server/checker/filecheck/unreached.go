@@ -148,14 +148,36 @@ func (c *checker) demonstrateBypass(p *Path, branch *coverage.Place, report *loc
 		return false, err
 	}
 
-	at := p.Report.Acquires
-	if branch != nil {
-		at = lockcheck.Position{File: branch.File, Line: branch.Line}
+	at, err := c.locateBypass(p, files.Program(), branch)
+	if err != nil {
+		return false, err
 	}
 	warning := lockcheck.NewWarning(requirements.FailClosed, "unconfigured", at, solo.Replay)
 	addFinding(p.Report, warning)
 	addFinding(report, warning)
 	return true, nil
+}
+
+// locateBypass returns the line at which a variant of a path goes on without the lock: the given branch
+// if there is one, or else the branch that runs show, or else the acquisition.
+func (c *checker) locateBypass(p *Path, variant string, branch *coverage.Place) (lockcheck.Position, error) {
+	if branch != nil {
+		return lockcheck.Position{File: branch.File, Line: branch.Line}, nil
+	}
+	const runs = 2
+	if c.runs+runs > c.budget {
+		return p.Report.Acquires, nil
+	}
+
+	c.runs += runs
+	at, err := lockcheck.LocateBypass(c.ctx, p.Program, variant, c.player)
+	if at.Line == 0 || at.File == drivergen.File {
+		at = p.Report.Acquires
+	}
+	if concernsProgram(err) {
+		return at, nil
+	}
+	return at, err
 }
 
 // withdrawAtRisk withdraws what the report says about the requirements that unreached code may affect.

@@ -60,8 +60,8 @@ type Options struct {
 	// these from being checked. If it is empty, every requirement is checked.
 	Only []requirements.ID
 
-	// NoRelease says that the code under test has no release function, so nothing about
-	// releasing is checked.
+	// NoRelease says that the code under test is not meant to release the lock after successful work,
+	// so only a release after failed work is checked.
 	NoRelease bool
 
 	// Permits makes the check judge a semaphore that admits this many clients, up to

@@ -47,7 +47,7 @@ func (c *checker) freesMainKey(release *command) bool {
 	return slices.ContainsFunc(release.effects, func(e effect) bool { return e.kind == deleted && e.key == c.keys[0] })
 }
 
-// probeRelease judges the release after successful work. If that works, it also tries failed work.
+// probeRelease judges the release after successful work. It then tries failed work.
 func (c *checker) probeRelease() []result {
 	h := c.solo
 	if !c.released(h, c.section) && h.endedBy == trace.EndAsked { // the release may be delayed
@@ -61,7 +61,18 @@ func (c *checker) probeRelease() []result {
 	case c.released(h, s):
 		return append(c.probeFailedWork(), pass(requirements.ReleaseAfterWork))
 	}
-	return []result{c.unreleased(h, s), causedBy(requirements.ReleaseOnError, requirements.ReleaseAfterWork)}
+	return append(c.probeReleaseOnlyOnError(), c.unreleased(h, s))
+}
+
+// probeReleaseOnlyOnError makes the work of a holder that keeps its key after a success throw. Code that
+// holds a seat releases it only then, and that release must check the owner like any other.
+func (c *checker) probeReleaseOnlyOnError() []result {
+	h := c.playLingering(shortWork, throws+", ")
+	s := h.section(c.subject)
+	if !s.finished() || s.cutShort != trace.WhyThrew || !c.released(h, s) {
+		return []result{causedBy(requirements.ReleaseOnError, requirements.ReleaseAfterWork)}
+	}
+	return append(c.probeStaleCleanup(h, s), pass(requirements.ReleaseOnError))
 }
 
 // unreleased explains why the client of s still has the key after its work.

@@ -275,11 +275,17 @@ func explained(f Finding, notes []Note) Finding {
 	return f
 }
 
-// withoutRelease replaces the results about releasing.
+// withoutRelease replaces the results about releasing, apart from those about a release after failed work.
 func withoutRelease(results []result) []result {
+	onError, judged := heaviest(results, requirements.ReleaseOnError)
+	releasesOnError := judged && onError.finding == nil && onError.skipped == nil
+
 	for _, id := range filter.All(requirements.All, func(id requirements.ID) bool { return requirementOf(id).needsRelease }) {
 		// A holder that leaves its key to expire may still lose it to a client that was refused.
-		if id == requirements.OwnerOnlyRelease && failed(about(results, id)) {
+		if id == requirements.OwnerOnlyRelease && (releasesOnError || failed(about(results, id))) {
+			continue
+		}
+		if id == requirements.ReleaseOnError && releasesOnError {
 			continue
 		}
 		results = slices.DeleteFunc(results, func(r result) bool { return r.id == id })

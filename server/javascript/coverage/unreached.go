@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockstep/server/javascript/syntax"
 	"lockstep/server/javascript/vocabulary"
 	"lockstep/sim/trace"
 )
@@ -84,7 +85,7 @@ func (u *lockUse) markUnreached(s *call, checked map[shape]bool) Mark {
 }
 
 // overwrites reports whether a site could take the key from its holder: it sets the key
-// unconditionally, or it deletes the key in a function that only acquires.
+// unconditionally, or it deletes another client's key in a function that only acquires.
 func (u *lockUse) overwrites(s *call) bool {
 	if s.effects&Acquires == 0 && vocabulary.Command(s.command).Has(Overwrites) {
 		return true
@@ -97,7 +98,20 @@ func (u *lockUse) overwrites(s *call) bool {
 		}
 	}
 	onlyAcquires := observed.Has(Acquires) && !observed.Has(Releases)
-	return s.effects.Has(Releases) && !s.library && onlyAcquires
+	return s.effects.Has(Releases) && !s.library && onlyAcquires && !s.releasesOwnToken()
+}
+
+// releasesOwnToken reports whether a site is a script that only releases, and is given the token that its
+// function stores with SET NX. A takeover would compare the holder's token instead.
+func (s *call) releasesOwnToken() bool {
+	if !s.script || s.effects != Releases {
+		return false
+	}
+	given := syntax.Names(s.node.ArgumentList)
+	return slices.ContainsFunc(s.in.sites, func(acquire *call) bool {
+		args := acquire.node.ArgumentList
+		return acquire.isSetNX() && len(args) > 1 && slices.Contains(given, syntax.LastName(args[1]))
+	})
 }
 
 // runsOnTimer reports whether the callback of a timer makes a call, directly or not. It may then run
