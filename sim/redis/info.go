@@ -74,6 +74,14 @@ var (
 	}
 )
 
+// SentinelInfo executes INFO on a sentinel with one connection. now is its wall clock.
+func SentinelInfo(id trace.NodeID, now trace.Local, p Process, args []string) resp.Reply {
+	n := &Node{id: id, now: now}
+	n.session = n.Connect()
+	n.session.SetProcess(func() Process { return p })
+	return n.info(args)
+}
+
 // info implements INFO with the fields that have a meaning in the simulation.
 func (n *Node) info(args []string) resp.Reply {
 	all := len(args) == 1

@@ -32,3 +32,12 @@ func TestWaitUsesNoMove(t *testing.T) {
 		t.Error("ReadOnly is false, want true")
 	}
 }
+
+func TestSentinelFailoverUsesAMove(t *testing.T) {
+	for subcommand, want := range map[string]bool{"failover": false, "master": true} {
+		a := Action{Verb: Command, Target: "s1", Args: []string{"sentinel", subcommand, "mymaster"}}
+		if got := a.ReadOnly(); got != want {
+			t.Errorf("SENTINEL %s: ReadOnly is %t, want %t", subcommand, got, want)
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockstep/sim/redis/resp"
+	"lockstep/sim/trace"
 )
 
 // ReadOnly reports whether the action is a console command that changes nothing:
@@ -12,6 +13,9 @@ import (
 // type GET lock, or mistype a command, without using up one of a challenge's actions.
 func (a *Action) ReadOnly() bool {
 	if a.Verb != Command || len(a.Args) == 0 {
+		return false
+	}
+	if trace.IsFailoverCommand(a.Args) { // no node knows it, but a sentinel does
 		return false
 	}
 	name := resp.Name(a.Args)

@@ -88,9 +88,7 @@ func (r *worldReader) targets(a *run.Action) []string {
 	case run.Crash, run.Restart, run.Clock:
 		return slices.Concat(r.nodes, r.members, r.databases)
 	case run.Command:
-		if trace.IsFailoverCommand(a.Args) {
-			return slices.Concat(r.sentinels, r.nodes)
-		}
+		return slices.Concat(r.nodes, r.sentinels)
 	}
 	return r.nodes // the other verbs need a Redis keyspace
 }

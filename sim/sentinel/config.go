@@ -12,7 +12,6 @@ const DefaultPriority = 100
 
 // Redis's other defaults.
 const (
-	defaultName            = "mymaster"
 	defaultDownAfter       = 30 * trace.Second
 	defaultFailoverTimeout = 3 * trace.Minute
 	defaultPingPeriod      = trace.Second
@@ -32,7 +31,6 @@ const (
 // select the defaults.
 type Config struct {
 	ID        string         // the name by which other sentinels address it
-	Name      string         // the primary's name for clients; mymaster by default
 	Nodes     []trace.NodeID // the monitored nodes, primary first
 	Sentinels []string       // all sentinels; may include ID
 	Quorum    int            // sentinels needed for ODOWN; 0 means a majority
@@ -69,9 +67,6 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Quorum == 0 {
 		c.Quorum = all/2 + 1
-	}
-	if c.Name == "" {
-		c.Name = defaultName
 	}
 	for _, d := range []struct {
 		name     string

@@ -120,7 +120,7 @@ func TestMinority(t *testing.T) {
 		n.partition([]string{"n1", "S1"}, []string{"n2", "S2", "S3"})
 		n.run(trace.Minute)
 		n.expect(t, "n1 n2 n2", "* *")
-		if got := n.sentinels["S1"].Answer([]string{"SENTINEL", "get-master-addr-by-name", "mymaster"}); got != `"n1"` {
+		if got := n.sentinels["S1"].Primary(); got != "n1" {
 			t.Errorf("S1 sends clients to %s", got)
 		}
 		n.heal()

@@ -1,11 +1,6 @@
 package sentinel
 
-import (
-	"strconv"
-
-	"lockstep/sim/redis/resp"
-	"lockstep/sim/trace"
-)
+import "lockstep/sim/trace"
 
 // A Sentinel is one sentinel process. All times are readings of its own monotonic clock.
 type Sentinel struct {
@@ -171,19 +166,6 @@ func (s *Sentinel) Next() trace.Local {
 		next = min(next, s.retryAt)
 	}
 	return next
-}
-
-// Answer executes a client's SENTINEL get-master-addr-by-name, and returns the reply in
-// redis-cli's format. A node's ID is used as its address.
-func (s *Sentinel) Answer(cmd []string) string {
-	const usage = "(error) ERR the form is SENTINEL get-master-addr-by-name name"
-	if len(cmd) != 3 || !resp.Is(cmd, "SENTINEL") || !resp.WordIs(cmd, 1, "get-master-addr-by-name") {
-		return usage
-	}
-	if cmd[2] != s.config.Name {
-		return "(nil)"
-	}
-	return strconv.Quote(string(s.disk.primary))
 }
 
 func (s *Sentinel) node(id trace.NodeID) *node {

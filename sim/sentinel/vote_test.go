@@ -239,21 +239,6 @@ func TestUnexpectedPongs(t *testing.T) {
 	}
 }
 
-func TestAnswer(t *testing.T) {
-	s := newSentinel(t, Config{Name: "invoices"})
-	for cmd, want := range map[string]string{
-		"SENTINEL get-master-addr-by-name invoices": `"n1"`,
-		"sentinel GET-MASTER-ADDR-BY-NAME invoices": `"n1"`,
-		"SENTINEL get-master-addr-by-name mymaster": "(nil)",
-		"SENTINEL masters":                          "(error) ERR the form is SENTINEL get-master-addr-by-name name",
-		"PING":                                      "(error) ERR the form is SENTINEL get-master-addr-by-name name",
-	} {
-		if got := s.Answer(strings.Fields(cmd)); got != want {
-			t.Errorf("%s: %s", cmd, got)
-		}
-	}
-}
-
 func TestConfig(t *testing.T) {
 	good := Config{ID: "S1", Nodes: []trace.NodeID{"n1"}, Sentinels: []string{"S1", "S2", "S3"}, Random: noJitter}
 	s, err := New(good, 0)

@@ -2,6 +2,7 @@ package world_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/sim/run"
@@ -47,5 +48,42 @@ func TestPlannedFailoverRefusals(t *testing.T) {
 		if !slices.ContainsFunc(events, func(e trace.Event) bool { return e.Kind == trace.Fault && e.Why == why }) {
 			t.Errorf("no refusal says %q", why)
 		}
+	}
+}
+
+func TestSentinelAnswersTheConsole(t *testing.T) {
+	const address = "SENTINEL get-master-addr-by-name shop"
+	crash := func(id string) run.Action { return run.Action{At: second, Verb: run.Crash, Target: id} }
+	isolate := run.Action{Verb: run.Partition, Cut: [][]string{{"s1"}, {"s2", "s3"}}}
+
+	for _, tt := range []struct {
+		name    string
+		before  []run.Action
+		command string
+		want    string // a part of the reply
+	}{
+		{"any name", nil, address, `["n1", "6379"]`},
+		{"after a failover", []run.Action{crash("n1")}, address, `["n2", "6379"]`},
+		{"the former primary", []run.Action{crash("n1")}, "SENTINEL replicas shop", `"s_down,slave,disconnected", "master-link-status", "err"`},
+		{"without a replica", []run.Action{crash("n1"), crash("n2")}, "INFO sentinel", "status=odown,address=n1:6379"},
+		{"a partition", []run.Action{isolate}, "SENTINEL ckquorum shop", "(error) NOQUORUM 1 usable"},
+		{"another sentinel's address", nil, "SENTINEL sentinels shop", `"ip", "s3", "port", "26379"`},
+		{"its process", nil, "INFO server", "redis_mode:sentinel"},
+		{"a node's command", nil, "SET k v", "this is a sentinel, and its primary is n1:6379"},
+		{"a real sentinel's command", nil, "subscribe +sdown", "does not support SUBSCRIBE"},
+		{"another subcommand", nil, "SENTINEL reset *", "supports only SENTINEL CKQUORUM"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			typed := run.Action{At: 10 * second, Verb: run.Command, Target: "s1", Args: strings.Fields(tt.command)}
+			var got string
+			for _, e := range playUntil(t, sentinelConfig(nil), 11*second, append(tt.before, typed)...) {
+				if e.Kind == trace.Exec && e.Who == trace.Operator {
+					got = e.Reply
+				}
+			}
+			if !strings.Contains(got, tt.want) {
+				t.Errorf("%s: got %s, want it to contain %s", tt.command, got, tt.want)
+			}
+		})
 	}
 }
