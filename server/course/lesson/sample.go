@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"strconv"
 	"strings"
+	"sync"
 
 	"lockstep/server/course/codesample"
 	"lockstep/sim/strictyaml"
@@ -183,17 +184,38 @@ func partNames(to *[]string) strictyaml.Reader {
 
 // readSample fills in the lines of s and, for JavaScript, the block's program.
 func (c *compiler) readSample(x *Code, s *Sample, parts []string) error {
-	text, err := c.readSampleFile(s.File)
+	type cut struct {
+		file, parts         string
+		isExcerpt, textOnly bool
+	}
+	key := cut{s.File, strings.Join(parts, "\n"), x.isExcerpt, c.textOnly}
+	shown, err := shared(c.samples, key, func() (Sample, error) { return c.cutSample(*s, parts, x.isExcerpt) })
 	if err != nil {
 		return err
+	}
+	s.Lines = shown.Lines
+	s.Complete = shown.Complete
+	s.clients = shown.clients
+
+	if s.Lang == "js" && !c.options.NoPrograms {
+		x.Program, err = c.readDriver(s.File)
+	}
+	return err
+}
+
+// cutSample returns s with what comes from its file's text.
+func (c *compiler) cutSample(s Sample, parts []string, isExcerpt bool) (Sample, error) {
+	text, err := c.readSampleFile(s.File)
+	if err != nil {
+		return s, err
 	}
 
 	// Only an excerpt shows the complete file, so only an excerpt needs the shared files to exist.
 	complete, completeErr := c.completeSample(s.File)
 	choose := codesample.Parts
-	if x.isExcerpt {
+	if isExcerpt {
 		if completeErr != nil {
-			return completeErr
+			return s, completeErr
 		}
 		choose = codesample.Excerpt
 		s.Complete = c.splitLines(s.Lang, codesample.WithoutMarkers(complete))
@@ -201,29 +223,30 @@ func (c *compiler) readSample(x *Code, s *Sample, parts []string) error {
 
 	shown, err := choose("code/"+s.File, text, parts)
 	if err != nil {
-		return err
+		return s, err
 	}
 	s.Lines = c.splitLines(s.Lang, shown)
-
 	if s.Lang == "js" {
 		s.clients = codesample.Clients(cmp.Or(complete, text))
-		if !c.options.NoPrograms {
-			x.Program, err = c.readDriver(s.File)
-		}
 	}
-	return err
+	return s, nil
 }
 
-// completeSample joins a sample with its shared files, once for the whole course.
+// completeSample joins a sample with its shared files.
 func (c *compiler) completeSample(file string) (string, error) {
-	if text, ok := c.samples.Load(file); ok {
-		return text.(string), nil
+	return shared(c.samples, file, func() (string, error) { return codesample.Complete(c.readSampleFile, file) })
+}
+
+// shared computes a value once for the whole course, so that blocks and translations share it.
+func shared[T any](values *sync.Map, key any, compute func() (T, error)) (T, error) {
+	if value, ok := values.Load(key); ok {
+		return value.(T), nil
 	}
-	text, err := codesample.Complete(c.readSampleFile, file)
+	value, err := compute()
 	if err == nil {
-		c.samples.Store(file, text)
+		values.Store(key, value)
 	}
-	return text, err
+	return value, err
 }
 
 func (c *compiler) readSampleFile(file string) (string, error) {

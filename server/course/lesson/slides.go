@@ -91,7 +91,10 @@ func (r slideRenderer) html(nodes ...ast.Node) template.HTML {
 		c.report(c.renderer.Render(&out, c.source, n))
 	}
 
-	rendered := pageReferences.ReplaceAllString(out.String(), "")
+	rendered := out.String()
+	if strings.Contains(rendered, ` id="`) { // much faster than the pattern, and most passages have none
+		rendered = pageReferences.ReplaceAllString(rendered, "")
+	}
 	return template.HTML(linkElement.ReplaceAllStringFunc(rendered, c.slideLink))
 }
 
