@@ -44,8 +44,7 @@ func (c *checker) deferral() *lesson.Deferral {
 		return nil
 	}
 	return &lesson.Deferral{
-		Slow:   func(*run.Run) bool { return true },
-		Markup: true,
+		Verify: true,
 		NewPlayer: func() (func(*run.Run) ([]trace.Event, error), func()) {
 			engine := world.NewEngine()
 			return lesson.Playing(c.library, engine), engine.Close

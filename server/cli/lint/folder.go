@@ -5,6 +5,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"lockstep/server/course/lesson"
 	"lockstep/server/course/userfiles"
@@ -31,7 +32,7 @@ type FolderReport struct {
 // CheckFolder checks a user's files and lists each as read or skipped. It checks the built-in
 // programs and links only if the user's files can affect them.
 func CheckFolder(f Folder) (*FolderReport, error) {
-	tree := &recordingFS{f.Tree, make(map[string]bool)}
+	tree := &recordingFS{FS: f.Tree}
 	onlyAdds := f.BuiltIn != nil && userfiles.FS{Disk: f.Disk}.OnlyAdds(f.BuiltIn)
 	c := &checker{tree: tree, folder: &f, trustBuiltIn: onlyAdds}
 	if err := c.check(); err != nil {
@@ -62,7 +63,7 @@ func CheckFolder(f Folder) (*FolderReport, error) {
 
 // listFile adds a file or folder to the report, as read or skipped.
 func (c *checker) listFile(r *FolderReport, file string, tree *recordingFS) {
-	if reason := c.skipReason(file, tree.opened[treeName(file)]); reason != "" {
+	if reason := c.skipReason(file, tree.wasOpened(treeName(file))); reason != "" {
 		r.Skipped = append(r.Skipped, Problem{File: file, Text: reason})
 	} else {
 		r.Read = append(r.Read, Problem{File: file, Text: c.pageOf(file)})
@@ -142,15 +143,20 @@ func (c *checker) pageOf(file string) string {
 	return ""
 }
 
-// recordingFS records which files were opened. The loaders use it from one goroutine.
+// recordingFS records which files were opened. It is safe for concurrent use.
 type recordingFS struct {
 	fs.FS
-	opened map[string]bool
+	opened sync.Map
 }
 
 func (r *recordingFS) Open(name string) (fs.File, error) {
-	r.opened[name] = true
+	r.opened.Store(name, true)
 	return r.FS.Open(name)
+}
+
+func (r *recordingFS) wasOpened(name string) bool {
+	_, opened := r.opened.Load(name)
+	return opened
 }
 
 func (r *recordingFS) ReadDir(name string) ([]fs.DirEntry, error) { return fs.ReadDir(r.FS, name) }

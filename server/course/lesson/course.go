@@ -51,8 +51,9 @@ type Deferral struct {
 	// Slow selects the runs. If it is nil, all of them wait, and Load reads only the front
 	// matter of a built-in lesson. It then cannot report that another file has broken the lesson.
 	Slow func(r *run.Run) bool
-	// Markup postpones figures and highlighting too, as a nil Slow always does.
-	Markup bool
+	// Verify, with a nil Slow, makes Load parse the built-in lessons and report their errors.
+	// Their runs, figures and highlighting still wait.
+	Verify bool
 
 	NewPlayer func() (play func(*run.Run) ([]trace.Event, error), done func())
 }

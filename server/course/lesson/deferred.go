@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"runtime"
 	"sync"
+
+	"golang.org/x/sync/errgroup"
 
 	_ "lockstep/server/javascript" // registers the interpreter for the program files in scenes
 	"lockstep/sim/run"
@@ -127,11 +130,41 @@ func (ld *loader) changedLessons(docs []*document) map[string]bool {
 func (ld *loader) parseLater(d *document) {
 	ld.markDeferred(d.lesson)
 	d.lesson.parse = sync.OnceFunc(func() {
-		noTraces := &traceSource{shouldDefer: func(*run.Run) bool { return true }}
-
 		// An error can wait: Played renders the lesson again, and returns it.
-		_ = ld.fork().render(d, renderOptions{fsys: ld.fsys, traces: noTraces, textOnly: true, noTerms: true})
+		_ = ld.fork().render(d, renderOptions{fsys: ld.fsys, traces: noTraces(), textOnly: true, noTerms: true})
 	})
+}
+
+// verifyBuiltIn parses the built-in lessons in parallel, if [Deferral.Verify] is set. It returns the
+// error of each, or nil.
+func (ld *loader) verifyBuiltIn(docs []*document) map[*document]error {
+	if ld.options.Defer == nil || !ld.options.Defer.Verify {
+		return nil
+	}
+
+	results := make(map[*document]error)
+	var mu sync.Mutex
+	var parsing errgroup.Group
+	parsing.SetLimit(runtime.GOMAXPROCS(0))
+	for _, d := range docs {
+		if !ld.mayDefer(d.lesson) {
+			continue
+		}
+		parsing.Go(func() error {
+			err := ld.fork().render(d, renderOptions{fsys: ld.fsys, traces: noTraces(), textOnly: true})
+			mu.Lock()
+			defer mu.Unlock()
+			results[d] = err
+			return nil
+		})
+	}
+	parsing.Wait()
+	return results
+}
+
+// noTraces returns a source that postpones every run.
+func noTraces() *traceSource {
+	return &traceSource{shouldDefer: func(*run.Run) bool { return true }}
 }
 
 // markDeferred records that some of a lesson's runs were not simulated.

@@ -9,7 +9,6 @@ import (
 	"lockstep/server/course/glossary"
 	"lockstep/server/course/lesson"
 	"lockstep/sim/lock"
-	"lockstep/sim/run"
 )
 
 func TestPostponedMarkupKeepsTheTerms(t *testing.T) {
@@ -20,7 +19,7 @@ func TestPostponedMarkupKeepsTheTerms(t *testing.T) {
 		Source:   lock.Source,
 		Glossary: terms,
 		BuiltIn:  lessons.FS,
-		Defer:    &lesson.Deferral{Slow: func(*run.Run) bool { return true }, Markup: true},
+		Defer:    &lesson.Deferral{Verify: true},
 	})
 	if err := errors.Join(termsErr, phrasesErr, err); err != nil {
 		t.Fatal(err)

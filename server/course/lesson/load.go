@@ -24,7 +24,7 @@ type loader struct {
 
 	targets    map[string]*document // by every path that a link may use
 	assets     map[string]bool      // regular files that are neither hidden nor behind a symbolic link
-	samples    *sync.Map            // complete samples by file, which blocks and translations share
+	samples    *sync.Map            // complete samples and their shown parts; see [shared]
 	imageURLs  map[string]string    // by file
 	imageBytes int
 }
@@ -39,7 +39,8 @@ func Load(fsys fs.FS, o Options) (*Course, error) {
 
 	docs := ld.readAll(ld.discover())
 	changed := ld.changedLessons(docs)
-	defersParsing := o.Defer != nil && o.Defer.Slow == nil
+	defersParsing := o.Defer != nil && o.Defer.Slow == nil && !o.Defer.Verify
+	verified := ld.verifyBuiltIn(docs)
 
 	var cache *traceCache
 	for i, d := range docs {
@@ -48,10 +49,16 @@ func Load(fsys fs.FS, o Options) (*Course, error) {
 			cache = newTraceCache(o.Play)
 		}
 
-		if defersParsing && !changed[slug] {
+		switch err, isParsed := verified[d]; {
+		case err != nil:
+			ld.reject(d.lesson, err, cache)
+		case isParsed:
+			ld.markDeferred(d.lesson)
+			ld.course.add(d.lesson)
+		case defersParsing && !changed[slug]:
 			ld.parseLater(d)
 			ld.course.add(d.lesson)
-		} else {
+		default:
 			ld.loadLesson(d, cache)
 		}
 	}
@@ -85,24 +92,27 @@ func newLoader(fsys fs.FS, o Options) *loader {
 func (ld *loader) loadLesson(d *document, cache *traceCache) {
 	l := d.lesson
 	traces := &traceSource{cache: cache}
-	options := renderOptions{fsys: ld.fsys, traces: traces}
 	if ld.mayDefer(l) {
 		traces.shouldDefer = ld.options.Defer.Slow
-		options.textOnly = ld.options.Defer.Markup
 	}
 
-	if err := ld.render(d, options); err != nil {
-		ld.fail(l.File, err)
-		if ld.isBuiltIn(l.File) {
-			ld.fallBackToBuiltIn(l.File, cache)
-		}
+	if err := ld.render(d, renderOptions{fsys: ld.fsys, traces: traces}); err != nil {
+		ld.reject(l, err, cache)
 		return
 	}
 
-	if traces.hasDeferred || options.textOnly {
+	if traces.hasDeferred {
 		ld.markDeferred(l)
 	}
 	ld.course.add(l)
+}
+
+// reject records why a lesson cannot be loaded, and adds the built-in version of its file, if any.
+func (ld *loader) reject(l *Lesson, err error, cache *traceCache) {
+	ld.fail(l.File, err)
+	if ld.isBuiltIn(l.File) {
+		ld.fallBackToBuiltIn(l.File, cache)
+	}
 }
 
 // fallBackToBuiltIn adds the built-in version of a file that failed to load. If that fails too,
