@@ -54,24 +54,30 @@ type posting struct {
 // NewIndex analyzes all content, which is slow enough to defer until the first question.
 func NewIndex(c Content) *Index {
 	x := &Index{
-		glossary:      c.Glossary,
-		phrases:       c.Phrases,
-		languages:     map[string]*languageIndex{},
-		scenarioPages: c.scenarioPages(),
+		glossary:  c.Glossary,
+		phrases:   c.Phrases,
+		languages: map[string]*languageIndex{},
 	}
 
-	english := phrase.Languages[0] // indexed first, because the translations refer to it
-	var questions []labelledText
-	for _, lang := range phrase.Languages {
-		documents := c.documents(lang)
-		x.languages[lang] = newLanguageIndex(lang, documents)
-		if lang == english {
-			x.names = findNames(documents)
-		}
+	documents := make([][]*document, len(phrase.Languages))
+	indexes := make([]*languageIndex, len(phrase.Languages))
+	var indexing sync.WaitGroup
+	for i, lang := range phrase.Languages {
+		indexing.Go(func() {
+			documents[i] = c.documents(lang)
+			indexes[i] = newLanguageIndex(lang, documents[i])
+		})
+	}
+	indexing.Wait()
 
-		for _, d := range documents {
+	const english = 0 // the translations refer to it
+	x.names = findNames(documents[english])
+	var questions []labelledText
+	for i, lang := range phrase.Languages {
+		x.languages[lang] = indexes[i]
+		for _, d := range documents[i] {
 			d.products = x.names.products(d.title)
-			d.align(x.languages[english].documents[d.url])
+			d.align(indexes[english].documents[d.url])
 			for _, text := range append([]string{d.title}, d.questions...) {
 				x.addQuestion(lang, d.url, text)
 				questions = append(questions, labelledText{label: d.url, text: text})
@@ -79,6 +85,7 @@ func NewIndex(c Content) *Index {
 		}
 	}
 
+	x.scenarioPages = c.scenarioPages()
 	x.questions = newNgramIndex(questions)
 	x.words = newNgramIndex(wordsOf(questions))
 	return x

@@ -34,12 +34,18 @@ func pageOf(url string) string {
 
 func (c *pageCounts) add(page string, terms []string, times float64) {
 	for _, term := range terms {
-		if c.uses[term] == nil {
-			c.uses[term] = map[string]float64{}
+		byPage := c.uses[term]
+		if byPage == nil {
+			byPage = map[string]float64{}
+			c.uses[term] = byPage
 		}
-		c.uses[term][page] += times
-		c.sizes[page] += times
-		c.total += times
+		byPage[page] += times
+	}
+
+	if len(terms) > 0 {
+		added := times * float64(len(terms))
+		c.sizes[page] += added
+		c.total += added
 	}
 }
 
