@@ -1,8 +1,12 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"net/http"
+	"runtime"
+	"slices"
+	"sync"
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
@@ -67,11 +71,26 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 	return s.hub.WithSessions(pages), nil
 }
 
-// matrixRunner simulates the matrix on its own engine.
+// matrixRunner simulates the matrix on its own engines.
 type matrixRunner struct{ *matrix.Matrix }
 
+// Cells plays the rows in parallel, because the page's first visitor waits for all of them.
 func (p matrixRunner) Cells() ([]*matrix.Cell, error) {
-	engine := world.NewEngine()
-	defer engine.Close()
-	return p.All(engine)
+	rows := make([][]*matrix.Cell, len(p.Scenarios))
+	errs := make([]error, len(rows))
+	workers := min(runtime.GOMAXPROCS(0), len(rows))
+
+	var playing sync.WaitGroup
+	for first := range workers {
+		playing.Go(func() {
+			engine := world.NewEngine()
+			defer engine.Close()
+			for i := first; i < len(rows); i += workers {
+				// A cell copies the few events that it keeps.
+				engine.Lend(func() { rows[i], errs[i] = p.Row(engine, p.Scenarios[i]) })
+			}
+		})
+	}
+	playing.Wait()
+	return slices.Concat(rows...), cmp.Or(errs...)
 }

@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+	"sync"
 
 	"lockstep/lessons"
 	"lockstep/sim/matrix"
@@ -16,7 +17,7 @@ import (
 func OpenBuiltin(id string, further ...string) (*scenario.Library, bool) {
 	library, err := scenario.Open(fewListed{lessons.FS, append([]string{id}, further...)})
 	if row, _, isCell := strings.Cut(id, "."); err == nil && isCell {
-		_, err = matrix.Load(fewListed{lessons.FS, []string{row}}, library)
+		_, err = matrix.LoadBuiltIn(fewListed{lessons.FS, []string{row}}, library, sync.OnceValue)
 	}
 	if err != nil {
 		return nil, false
