@@ -95,7 +95,7 @@ func (v *fakeView) DrawOther(s *trace.State, t trace.Time) { v.other, v.otherAt 
 func (v *fakeView) SpaceWidth() int                        { return v.width }
 
 func (v *fakeView) OfferTaps(*tap.Rules, bool)        {}
-func (v *fakeView) OfferPauseSkip(bool)               {}
+func (v *fakeView) SetStep(bool, int)                 {}
 func (v *fakeView) EndTimelineAt(walltime.Span)       {}
 func (v *fakeView) MovedByClass() bool                { return false }
 func (v *fakeView) InExercise() bool                  { return false }

@@ -45,6 +45,7 @@ type stepState struct {
 	stepping bool              // see stepControls.stepping
 	underway bool              // a press is playing
 	waypoint *stepper.Waypoint // the last one reached, or nil
+	told     int               // the index of the waypoint whose caption shows: that one, or the next
 	moves    int               // of the player
 }
 
@@ -191,18 +192,37 @@ func (s *stepControls) update() {
 		state.waypoint = &s.waypoints[s.reached()]
 		state.moves = p.Moves()
 		_, state.underway = p.BeatDestination()
+		state.told = s.told(state.underway)
 	}
 
 	if state == s.shown {
 		return
 	}
-	changesTaps := state.stepping != s.shown.stepping
+	changesPicture := state.stepping || s.shown.stepping
 	s.shown = state
 	s.draw(state)
-	if changesTaps {
-		s.view.OfferPauseSkip(state.stepping)
-		s.figure.Redraw()
+	if changesPicture {
+		s.redrawPicture(state)
 	}
+}
+
+// told returns the index of the waypoint whose caption shows. On the way to a waypoint, that is its lead.
+func (s *stepControls) told(underway bool) int {
+	next := s.reached() + 1
+	if (underway && s.isAhead(next)) || s.isWithin(next) {
+		return next
+	}
+	return next - 1
+}
+
+// redrawPicture makes the picture show the events that the caption describes.
+func (s *stepControls) redrawPicture(state stepState) {
+	opens := 0
+	if state.stepping {
+		opens = s.waypoints[state.told].Opens
+	}
+	s.view.SetStep(state.stepping, opens)
+	s.figure.Redraw()
 }
 
 func (s *stepControls) draw(state stepState) {
@@ -216,12 +236,11 @@ func (s *stepControls) draw(state stepState) {
 
 	w := *state.waypoint
 	presses := s.reached()
-	switch next := presses + 1; {
-	case state.underway && s.isAhead(next):
-		w = w.Toward(s.waypoints[next])
-		presses = next
-	case s.isWithin(next):
-		w = w.Toward(s.waypoints[next])
+	if state.told > presses {
+		w = w.Toward(s.waypoints[state.told])
+	}
+	if state.underway {
+		presses = state.told
 	}
 	s.view.SetAttr(Whole, "data-progress", strconv.Itoa(presses)+"\t"+strconv.Itoa(len(s.waypoints)-1))
 

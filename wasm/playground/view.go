@@ -156,8 +156,8 @@ type View interface {
 	// OfferTaps makes the picture follow a challenge's rules. on says whether it marks their taps.
 	OfferTaps(rules *tap.Rules, on bool)
 
-	// OfferPauseSkip says whether a client that the scenario has paused answers a tap.
-	OfferPauseSkip(on bool)
+	// SetStep tells the picture whether the stepper has the caption, and the first event that this describes.
+	SetStep(stepping bool, opens int)
 
 	// EndTimelineAt shortens the simple picture's scrubber to a position. 0 restores its full length.
 	EndTimelineAt(position walltime.Span)

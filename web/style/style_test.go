@@ -59,6 +59,16 @@ func TestColorContrast(t *testing.T) {
 	}
 }
 
+func TestWiresHaveTheContrastOfAGraphic(t *testing.T) {
+	for i, p := range palettes(t) {
+		for _, on := range []string{"ground", "surface"} {
+			if r := contrast(t, p["wire"], p[on]); r < 3 {
+				t.Errorf("palette %d: a wire on %s has a contrast of %.2f, want 3", i, on, r)
+			}
+		}
+	}
+}
+
 func contrast(t *testing.T, a, b string) float64 {
 	la, lb := luminance(t, a), luminance(t, b)
 	return (max(la, lb) + .05) / (min(la, lb) + .05)

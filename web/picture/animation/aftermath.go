@@ -27,13 +27,14 @@ func (f *Frame) aftermath() {
 		c := &f.state.Clients[i]
 		id := string(c.ID)
 		b := f.boxes[id]
-		above, below := point{b.midX(), b.y - 20}, point{b.midX(), b.bottom() + hang}
+		below := point{b.midX(), b.bottom() + hang}
+		places := []point{below, {below.x, below.y + pillHeight + 1}, {b.midX(), b.y - hang}}
 
 		if wait := f.waited(c); wait >= longWait {
-			f.tag("waited", id, "amber", labels.Say("motion.waited", "time", words.Rounded(f.words, wait)), above)
+			f.tag("waited", id, "amber", labels.Say("motion.waited", "time", words.Rounded(f.words, wait)), places...)
 		}
 		if cause := f.causeOfDamage(c); cause.Key != "" {
-			f.tag("cause", id, "amber", cause, below, point{below.x, below.y + pillHeight + 1}, above)
+			f.tag("cause", id, "amber", cause, places...)
 		}
 	}
 }

@@ -39,6 +39,9 @@ func (f *Frame) carriedByHolder(c *trace.ClientState) {
 	if !working || c.Down || f.rejected(c) != nil || f.isWriting(id) {
 		return
 	}
+	if f.exchangesWith(id, c.Resource) { // the pill of that exchange has the token or the value
+		return
+	}
 
 	hold := f.read.LastBy(c, trace.Hold)
 	access := f.lastAccess(c)
@@ -135,7 +138,7 @@ func (f *Frame) hangBelow(c *trace.ClientState, text labels.Text, class string, 
 		return
 	}
 
-	words := f.fit("strong", room, text)
+	words := f.shortest("strong", room-2*signRadius, text) // if it can, it leaves the corners to their signs
 	at := f.freeSpot(pillWidth(words), pillHeight, point{b.midX(), b.bottom() + hang})
 	f.part("carried", id, f.who(id).Class)
 	f.place("", at, scale, 0, 1)

@@ -18,6 +18,7 @@ func (f *Frame) causes() {
 	f.splitKeys()
 	f.duplications()
 	f.aftermath()
+	f.resumption()
 	for i := range f.state.Clients {
 		f.subscription(&f.state.Clients[i])
 	}
@@ -29,6 +30,17 @@ func (f *Frame) tag(kind, id, class string, t labels.Text, wanted ...point) {
 	f.part(kind, id, f.who(id).Class)
 	f.float(class, text, wanted...)
 	f.End()
+}
+
+// resumption tags a client whose pause has just ended. Otherwise only its missing banner would say so.
+func (f *Frame) resumption() {
+	for i := range f.state.Clients {
+		c := &f.state.Clients[i]
+		if e := f.latestEvent(c); e != nil && e.Kind == trace.Heal && (e.What == trace.WhatPause || e.What == trace.WhatStall) {
+			b := f.boxes[e.Who]
+			f.tag("resumed", e.Who, "solid", labels.Say("motion.resumed"), point{b.midX(), b.y - hang})
+		}
+	}
 }
 
 // splitKeys hangs the two keys of a script that a cluster has refused below their shards.
@@ -59,7 +71,7 @@ func (f *Frame) duplications() {
 
 		f.part("fork", x.Msg, f.tone(x))
 		for _, branch := range [...]*pacing.Flight{x, x.Twin} {
-			f.stroke("tie", f.route(branch).upTo(f.progress(branch)), .4)
+			f.stroke("tie aside", f.route(branch).upTo(f.progress(branch)), 1)
 		}
 		f.End()
 

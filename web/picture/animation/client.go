@@ -7,6 +7,7 @@ import (
 	"lockstep/sim/trace"
 	"lockstep/web/picture/draw"
 	"lockstep/web/picture/labels"
+	"lockstep/web/text/words"
 )
 
 var (
@@ -14,7 +15,7 @@ var (
 		labels.Idle: "resting", labels.Holding: "holder", labels.Believing: "believer",
 		labels.Finished: "resting", labels.Crashed: "off", labels.Culprit: "culprit",
 	}
-	noteClasses = [...]string{labels.Remark: "muted", labels.Continuation: "doing", labels.Warning: "warning"}
+	noteClasses = [...]string{labels.Remark: "muted", labels.Continuation: "doing", labels.Warning: "warning", labels.Result: "toned strong"}
 )
 
 // client draws a client: idle, acquiring, holding (tinted), only believing (dashed), paused (amber)
@@ -61,6 +62,11 @@ func (f *Frame) status(c *trace.ClientState) labels.Status {
 		s.Title = f.name(string(c.ID), s.Title)
 	}
 
+	if note := f.stepNote(c); note.Key != "" {
+		s.Note = note
+		s.NoteKind = labels.Result
+	}
+
 	// A fault takes the first line, so the title moves down.
 	fault, _ := f.read.ClientFault(c)
 	if fault.Key != "" {
@@ -86,6 +92,32 @@ func (f *Frame) status(c *trace.ClientState) labels.Status {
 		s.Note = f.holderNote(c)
 	}
 	return s
+}
+
+// stepNote returns the result of the step that a client has just taken in the stepper, if it sent no request.
+func (f *Frame) stepNote(c *trace.ClientState) labels.Text {
+	switch e := f.latestEvent(c); {
+	case e == nil:
+		return labels.Text{}
+	case e.Phase == trace.PhaseReadClock:
+		return labels.Say("motion.timer.starts")
+	case e.Phase == trace.PhaseCount:
+		elapsed := f.sinceAttemptBegan(e) / trace.Millisecond * trace.Millisecond
+		return labels.Say("motion.timer.stops", "time", words.Span(f.words, elapsed))
+	case e.Kind == trace.Decide && e.OK:
+		return labels.Say("motion.valid-for", "time", words.Rounded(f.words, e.Validity))
+	}
+	return labels.Text{}
+}
+
+// sinceAttemptBegan returns the time on a client's clock from its first reading to one of its events.
+func (f *Frame) sinceAttemptBegan(e *trace.Event) trace.Duration {
+	for _, cue := range slices.Backward(f.past()) {
+		if cue.Who == e.Who && cue.Phase == trace.PhaseReadClock {
+			return e.At.Local.Sub(cue.Event.At.Local)
+		}
+	}
+	return 0
 }
 
 // holderNote says what the box of a holder would not: that the replicas have confirmed its lock, or
@@ -130,15 +162,14 @@ func (f *Frame) validity(c *trace.ClientState) (left countdown, whole trace.Dura
 	switch c.Phase {
 	case trace.PhaseAsk:
 		return until(c.Clock.At(c.Since).Add(c.TTL), c.Clock), c.TTL
-	case trace.PhaseReadClockAgain:
+	case trace.PhaseReadClockAgain, trace.PhaseCount, trace.PhaseNumber:
+		if c.Count != nil && c.Count.T >= c.Since && !c.Count.OK {
+			return nil, 0
+		}
 		for _, cue := range slices.Backward(f.past()) {
 			if cue.Phase == trace.PhaseAsk && cue.Who == string(c.ID) {
 				return until(c.Clock.At(cue.T).Add(c.TTL), c.Clock), c.TTL
 			}
-		}
-	case trace.PhaseCount:
-		if c.Count != nil && c.Count.OK {
-			return until(c.Clock.At(c.Count.T).Add(c.Count.Validity), c.Clock), c.TTL
 		}
 	}
 	return nil, 0

@@ -123,10 +123,8 @@ func (f *Frame) joinHolders(left, right box, tone, text string, alpha float64) {
 		left, right = right, left
 	}
 	line := straight(point{left.right() + 2, left.midY()}, point{right.x - 2, left.midY()})
-	if gap := right.x - left.right(); gap < pillWidth(text)+16 || len(f.state.Clients) > 2 { // go over the top
-		from := point{left.right() - min(left.w/2, 40), left.y}
-		to := point{right.x + min(right.w/2, 40), right.y}
-		line = curve{from, {from.x, from.y - 28}, {to.x, to.y - 28}, to}
+	if gap := right.x - left.right(); gap < pillWidth(text)+16 || len(f.state.Clients) > 2 {
+		line = f.archBetween(left, right)
 	}
 
 	f.part("overlap", "", "")
@@ -135,4 +133,18 @@ func (f *Frame) joinHolders(left, right box, tone, text string, alpha float64) {
 	f.float("solid", text, line.at(.5))
 	f.close()
 	f.End()
+}
+
+// archBetween returns a line that hangs below two boxes. It goes over their tops if a gate, or the end of
+// the picture, leaves no room there.
+func (f *Frame) archBetween(left, right box) curve {
+	const inset, sag = 22, 42
+	from := point{left.right() - min(left.w/2, inset), left.bottom()}
+	to := point{right.x + min(right.w/2, inset), right.bottom()}
+	bend := float64(sag)
+	if f.gated || len(f.state.Resources) == 0 {
+		from.y, to.y = left.y, right.y
+		bend = -28
+	}
+	return curve{from, {from.x, from.y + bend}, {to.x, to.y + bend}, to}
 }

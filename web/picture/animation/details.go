@@ -156,12 +156,9 @@ func (f *Frame) pendingMessage(p pending) {
 	f.part("pending", p.Msg, "packet "+f.tone(p.Flight))
 	defer f.End()
 	f.moving(at)
-	switch {
-	case text == "":
+	if text == "" {
 		f.dot(class, p.Flight)
-	case isRefusal(p.Flight):
-		f.refusalPill(text)
-	default:
+	} else {
 		f.pill(class, text, point{})
 	}
 	f.close()
@@ -182,9 +179,6 @@ func (f *Frame) pendingText(p pending) (text string, width float64) {
 	width = pillWidth(text)
 	if text == "" || f.hidesOthers(p, centered(p.at, width, 22)) {
 		return "", dotWidth
-	}
-	if isRefusal(p.Flight) {
-		width += refusalCrossWidth
 	}
 	return text, width
 }

@@ -138,28 +138,34 @@ func (f *Frame) listedKey(n *trace.NodeState, k *trace.HeldKey, line box, onlyKe
 	}
 
 	name, value := invisible.Escape(k.Name), typedValue(k)
+	wraps := mayWrap && !f.fits("strong", room, labels.Literal(name+" = "+value))
 	height = keyHeight
-	var text string
-	if mayWrap && !f.fits("strong", room, labels.Literal(name+" = "+value)) {
-		name = f.fit("strong", line.w-TextWidth("strong", " ="), labels.Literal(name))
-		f.say("toned strong", line.x, line.y+10, line.w, labels.Literal(name+" ="))
-		line.y += lineHeight
+	if wraps {
 		height += lineHeight
+	}
+	if only, _ := f.onlyKey(n); countsDown && only == nil {
+		f.lineTank(n, k, box{line.x, line.y, line.w, height})
+	}
+
+	var text string
+	if wraps {
+		name = f.fit("strong", line.w-TextWidth("strong", " ="), labels.Literal(name))
+		f.say("strong", line.x, line.y+10, line.w, labels.Literal(name+" ="))
+		line.y += lineHeight
 		text = shortenField(value, room)
 	} else {
 		name = f.fit("strong", max(room*.6, room-pillWidth(value)), labels.Literal(name))
 		text = name + " = " + shortenField(value, room-TextWidth("strong", name+" = "))
 	}
-	f.say("toned strong", line.x, line.y+10, room, labels.Literal(text))
+	f.say("strong", line.x, line.y+10, room, labels.Literal(text))
 	if !countsDown {
 		return height
 	}
 
-	f.meter(box{line.x, line.y + 21, line.w, 4}, ttl(n, k), f.fullTTL(n, k))
 	if line.w >= minKeyWithTTL {
-		f.timer("toned end", line.right(), line.y+10, keyTTLWidth+16, "scene.seconds", ttl(n, k))
+		f.timer("end", line.right(), line.y+10, keyTTLWidth+16, "scene.seconds", ttl(n, k))
 	} else if onlyKey {
-		f.timer("toned end", line.right(), line.y+38, line.w, "scene.seconds", ttl(n, k))
+		f.timer("end", line.right(), line.y+38, line.w, "scene.seconds", ttl(n, k))
 	}
 	return height
 }

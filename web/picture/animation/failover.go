@@ -58,12 +58,12 @@ func (f *Frame) monitoring(sentinel, primary string, suspects bool) {
 	wire := f.wire(sentinel, primary)
 	switch silence := f.silence(sentinel); {
 	case suspects:
-		f.stroke("wire faulty", wire, .25)
+		f.stroke("wire faulty", wire, 1)
 		f.group("amber", mix(.35, 1, f.since(trace.SDown, sentinel).over(300)))
 		f.rect("tag-body", b, b.h/2)
 		f.close()
 	case silence > 0:
-		f.stroke("wire faulty", wire, .6)
+		f.stroke("wire faulty", wire, 1)
 		f.rect("silence", box{b.x, b.y, mix(b.h, b.w, silence), b.h}, b.h/2)
 	default:
 		f.stroke("wire", wire, f.since(trace.Promote, primary).over(1000))

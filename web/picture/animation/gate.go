@@ -98,6 +98,10 @@ func (f *Frame) loweredGateLabel(r *trace.ResourceState, bar box, alpha float64)
 	if r.Guard == "fencing" {
 		text = labels.FirstTokens(f.state, r)
 	}
+	issuesToken := func(x *exchange) bool { return x.request().To == r.ID && x.request().Purpose == trace.ToNumber }
+	if slices.ContainsFunc(f.news.exchanges, issuesToken) {
+		text = labels.Text{} // the state learns of the token only when its client holds the lock
+	}
 
 	f.group("", alpha)
 	f.icon("ink", labels.IconShield, bar.x+9, bar.y-13, 1)

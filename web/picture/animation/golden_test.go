@@ -36,7 +36,7 @@ func TestPictureContents(t *testing.T) {
 		{"before", "not started|no lock|>empty<", `class="tie`},
 		{"asking", "lost-A/1/set&gt;n1|step 2 of 5|vote solid|>OK<|>SET NX<|crashed", ">3 of 5"},
 		{"held", `holds the lock|>5 of 5, needs 3<|retry in <tspan data-slot="hundredths">0.18<|no majority|>a7f3<`, "believer"},
-		{"refused", "refusal|timeout amber|>late<|>nil<", "broken"},
+		{"refused", "refusal|timeout plain warning|>late<|>nil<", "broken"},
 		{"releasing", ">DEL if mine<|lost-A/1/del", "EVAL"},
 		{"parted", "believer|holds the lock|false: lock lost|tie believed|expired", "holder"},
 		{"broken", "two at once|not guaranteed|lock lost", "data intact"},

@@ -10,6 +10,9 @@ import (
 	"lockstep/web/playground/shop"
 )
 
+// ttlLine is how far below the top of a key's line a narrow node has the middle of the key's TTL.
+const ttlLine = 31
+
 // anyKey stands for whichever key a node has first, in a run that has no lock key to show.
 const anyKey = ""
 
@@ -49,7 +52,7 @@ func ttl(n *trace.NodeState, k *trace.HeldKey) countdown {
 	return func(t trace.Time) trace.Duration { return n.Left(k, t) }
 }
 
-// fullTTL returns the TTL that fills a key's bar. A replica's copy arrives with less than that.
+// fullTTL returns the TTL that fills a key's tank. A replica's copy arrives with less than that.
 func (f *Frame) fullTTL(n *trace.NodeState, k *trace.HeldKey) trace.Duration {
 	full := k.Granted
 	if !pacing.Replicated(n) {
@@ -79,6 +82,8 @@ func (f *Frame) key(n *trace.NodeState, name string, line box) {
 		f.unknownKey(line)
 	case sharer != nil && !n.Down:
 		f.permits(k, sharer, line)
+	case f.showsOnlyClock(n):
+		f.wrongClock(n, line)
 	case k == nil:
 		f.vacancy(n, name, line)
 	default:
@@ -95,6 +100,10 @@ func (f *Frame) storedKey(n *trace.NodeState, k *trace.HeldKey, isLock bool, lin
 	}
 	f.group("owned "+owner.Class, alpha)
 	defer f.close()
+
+	if len(f.keys) > 1 && !n.Down {
+		f.lineTank(n, k, line)
+	}
 
 	y := line.y + 10
 	used := 42. // the width that is not free for the TTL
@@ -117,12 +126,14 @@ func (f *Frame) storedKey(n *trace.NodeState, k *trace.HeldKey, isLock bool, lin
 		return
 	}
 
-	room := line.w - used
+	align, at, room := "end", point{line.right(), y}, line.w-used
+	if b := f.boxes[string(n.ID)]; f.hasTTLLine(b) {
+		align, at, room = "mid", point{b.midX(), line.y + ttlLine}, b.w-4
+	}
 	if !k.Stays {
-		f.meter(box{line.x, line.y + 23, line.w, 4}, ttl(n, k), f.fullTTL(n, k))
-		f.timer("toned end", line.right(), y, room, labels.SlotPhrase(n, "scene.slot.ttl"), ttl(n, k))
+		f.timer("strong "+align, at.x, at.y, room, labels.SlotPhrase(n, "scene.slot.ttl"), ttl(n, k))
 	} else if lifetime := f.read.Lifetime(n, k); f.fits("", room, lifetime) {
-		f.say("toned end", line.right(), y, room, lifetime)
+		f.say(align, at.x, at.y, room, lifetime)
 	}
 }
 
@@ -193,7 +204,7 @@ func (f *Frame) permits(k *trace.HeldKey, sharer *trace.ClientState, line box) {
 		if i < len(permits) {
 			p = permits[i]
 		}
-		f.permit(p, box{line.x - 5 + float64(i)*pitch, line.y - 2, pitch - 4, 30})
+		f.permit(p, box{line.x - 5 + float64(i)*pitch, line.y - 4, pitch - 4, 28})
 	}
 }
 
@@ -210,14 +221,14 @@ func (f *Frame) permit(p labels.Permit, cell box) {
 
 	who := f.who(string(c.ID))
 	f.group("owned "+who.Class, 1)
-	f.rect("tinted", cell, 7)
-	f.badge(who, cell.x+15, cell.y+13, draw.Small)
-	if f.fits("", cell.w-31, p.Role) {
-		f.say("", cell.x+29, cell.y+13, cell.w-31, p.Role)
-	}
 	if c.TTL > 0 {
-		left := until(c.Clock.At(f.now).Add(p.Left), c.Clock)
-		f.meter(box{cell.x + 6, cell.bottom() - 5.5, cell.w - 12, 3}, left, c.TTL)
+		f.tank(cell, 7, until(c.Clock.At(f.now).Add(p.Left), c.Clock), c.TTL)
+	} else {
+		f.rect("tinted", cell, 7)
+	}
+	f.badge(who, cell.x+15, cell.midY(), draw.Small)
+	if f.fits("", cell.w-31, p.Role) {
+		f.say("", cell.x+29, cell.midY(), cell.w-31, p.Role)
 	}
 	f.close()
 }

@@ -23,7 +23,7 @@ const (
 	gateHeight  = 42
 	keyHeight   = 28
 	lineHeight  = 17
-	roomyNode   = 110 // a narrower node centers its key and has no TTL in digits
+	roomyNode   = 110 // a narrower node centers its key, and has its TTL below that
 	crownedNode = 60  // a narrower node wears its crown above its name
 	roomyClient = 150 // a narrower client has its status below its badge, if at all
 

@@ -76,10 +76,8 @@ func (f *Frame) faultyWires() {
 	}
 	f.part("faulty-wires", "", "")
 	for _, l := range f.faults {
-		if f.inUse(l) {
+		if f.inUse(l) || f.opts.Detailed {
 			f.stroke("wire faulty", f.wire(l.From, l.To), 1)
-		} else if f.opts.Detailed {
-			f.stroke("wire faulty", f.wire(l.From, l.To), .35)
 		}
 	}
 	f.End()
@@ -126,7 +124,7 @@ func (f *Frame) faultSigns(sides []side) {
 func (f *Frame) faultSign(l faultyLink) {
 	cut := l.Cut || l.back.Cut
 	if cut && !f.inUse(l) {
-		f.stroke("wire faulty", f.wire(l.From, l.To), .6)
+		f.stroke("wire faulty", f.wire(l.From, l.To), 1)
 	}
 
 	text := f.fit("strong", maxPill, labels.Literal(f.faultText(l)))

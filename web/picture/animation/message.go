@@ -8,6 +8,7 @@ import (
 	"lockstep/sim/trace"
 	"lockstep/web/picture/labels"
 	"lockstep/web/playback/pacing"
+	"lockstep/web/playback/walltime"
 )
 
 // maxPill is the width of the longest text on a message.
@@ -21,27 +22,35 @@ const copyWidth, copyHeight = 48, 28
 
 // visible reports whether a message has left, and it or its mark is still there.
 func (f *Frame) visible(x *pacing.Flight) bool {
+	if !f.hasLeft(x) {
+		return false
+	}
+	shown := !f.faded(x) || f.isMissingCopy(x) || f.awaited(x)
+	return shown && f.has(x.From) && f.has(x.To)
+}
+
+// hasLeft reports whether a message that flies has left its sender.
+func (f *Frame) hasLeft(x *pacing.Flight) bool {
 	if !f.reached(x.Start) {
 		return false
 	}
 
 	// At an author's stop, a message that is about to leave belongs to the next caption.
 	justLeaving := f.after(x.Start) < 1
-	if justLeaving && (x.Seq >= f.state.Seq || f.opts.Moment.Telling.Authored()) {
-		return false
-	}
+	return !justLeaving || (x.Seq < f.state.Seq && !f.opts.Moment.Telling.Authored())
+}
 
-	shown := !f.faded(x) || f.isMissingCopy(x) || f.awaited(x) || f.refusalStays(x)
-	return shown && f.has(x.From) && f.has(x.To)
+// settlesAt returns when a message has landed, and a guard has checked it.
+func settlesAt(x *pacing.Flight) walltime.Span {
+	if x.Effect != nil {
+		return x.Decided
+	}
+	return x.End
 }
 
 // faded reports whether the animation of a message's arrival or loss is over.
 func (f *Frame) faded(x *pacing.Flight) bool {
-	end := x.End
-	if x.Effect != nil {
-		end = x.Decided
-	}
-
+	end := settlesAt(x)
 	switch {
 	case x.Lost:
 		return f.after(end) >= age(millis(pacing.FallTime))
@@ -59,11 +68,6 @@ func (f *Frame) awaited(x *pacing.Flight) bool {
 // route returns the curve that a message follows: its wire, adjusted for where it lands.
 func (f *Frame) route(x *pacing.Flight) curve {
 	way := f.wire(x.From, x.To)
-	if c := f.voter(x); c != nil {
-		slot, _ := f.slot(c, trace.NodeID(x.From))
-		return drop(way[0], slot, .45)
-	}
-
 	if x.Twin != nil { // a request and its duplicate bow apart
 		bow := 64 * float64(cmp.Compare(x.Seq, x.Twin.Seq))
 		way[1].x += bow
@@ -80,6 +84,29 @@ func (f *Frame) route(x *pacing.Flight) curve {
 		end.y += hang
 	}
 	return way
+}
+
+// position returns where a message is on its route. It stays between the two boxes, clear of their
+// words, except for a vote, which drops from the end of its wire into its slot.
+func (f *Frame) position(x *pacing.Flight) point {
+	u := f.progress(x)
+	at := f.route(x).at(u)
+	upper, lower := f.boxes[x.From], f.boxes[x.To]
+	if upper.y == lower.y {
+		return at
+	}
+	if upper.y > lower.y {
+		upper, lower = lower, upper
+	}
+
+	at.y = max(at.y, upper.bottom()+hang)
+	if c := f.voter(x); c != nil {
+		slot, _ := f.slot(c, trace.NodeID(x.From))
+		at.y += (slot.y - lower.y) * ease(clamp(3*u-2))
+		return at
+	}
+	at.y = min(at.y, lower.y-hang)
+	return at
 }
 
 // progress returns how far along its route a message is, from 0 to 1.
@@ -104,10 +131,16 @@ func (f *Frame) progress(x *pacing.Flight) float64 {
 	return u
 }
 
+// isRefusal reports whether x tells a client that the lock is not its own.
+func isRefusal(x *pacing.Flight) bool {
+	aboutLock := x.Purpose == trace.ToAcquire || x.Purpose == trace.ToExtend || x.Purpose == trace.ToRelease
+	return aboutLock && x.IsReply && !x.OK
+}
+
 // tone returns the color class of a message. Most have that of the client on whose behalf they travel.
 func (f *Frame) tone(x *pacing.Flight) string {
-	failedIcon := x.IsReply && !x.OK && f.iconOnly(x)
-	if x.Purpose == pacing.ToPing || failedIcon || isRefusal(x) {
+	deniedVote := x.Purpose == trace.ToVote && x.IsReply && !x.OK
+	if x.Purpose == pacing.ToPing || deniedVote || isRefusal(x) {
 		return "edge"
 	}
 	if owner := f.who(x.Owner); owner.Index >= 0 {
@@ -116,13 +149,12 @@ func (f *Frame) tone(x *pacing.Flight) string {
 	return "ink"
 }
 
-// trails draws the way that each message has come.
+// trails draws the way that each message has come, unless the wire of an exchange shows that.
 func (f *Frame) trails() {
 	f.part("trails", "", "")
 	for _, x := range f.flights {
-		if x.Purpose != trace.ToReplicate {
-			alpha := .4 * (1 - f.after(x.End).over(240))
-			f.stroke("tie "+f.tone(x), f.route(x).upTo(f.progress(x)), alpha)
+		if x.Purpose != trace.ToReplicate && !f.inExchange(x) {
+			f.stroke("tie aside "+f.tone(x), f.route(x).upTo(f.progress(x)), 1-f.after(x.End).over(240))
 		}
 	}
 	for _, p := range f.pending {
@@ -139,9 +171,17 @@ type pose struct {
 	scale, alpha float64
 }
 
+// messages draws the messages, and in front of them the pills of the exchanges.
+func (f *Frame) messages() {
+	for _, x := range f.flights {
+		f.message(x)
+	}
+	f.pills()
+}
+
 // message draws a message in the air, at a gate, fading into its recipient, or lost.
 func (f *Frame) message(x *pacing.Flight) {
-	onRoute := f.route(x).at(f.progress(x))
+	onRoute := f.position(x)
 	if x.Lost && f.reached(x.End) {
 		f.loss(x, onRoute)
 		return
@@ -163,8 +203,8 @@ func (f *Frame) message(x *pacing.Flight) {
 		f.moving(at)
 		f.place("", point{0, .1}, p.scale, 0, p.alpha)
 		f.body(x)
-		if waitsHalfway && f.showsClock(x) {
-			f.sign("amber", labels.IconClock, point{pillWidth(f.text(x))/2 + 1, -4}, 8)
+		if waitsHalfway && f.showsHourglass(x) {
+			f.sign("amber", labels.IconSlow, point{pillWidth(f.text(x))/2 + 1, -4}, 8)
 		}
 		f.close()
 		f.close()
@@ -193,11 +233,13 @@ func (f *Frame) poseOf(x *pacing.Flight, at point) pose {
 		}
 	case x.Effect != nil && x.Decided > x.End: // it sinks through the gate
 		passed := ease(f.after(x.Decided - pacing.PassTime).over(millis(pacing.PassTime)))
-		p.at.y = mix(at.y, f.boxes[x.To].y+12, passed)
-		p.alpha = 1 - f.after(x.Decided).over(150)
-	case f.voter(x) != nil: // its slot shows the vote now
+		p.at.y = mix(at.y, f.boxes[x.To].y-hang, passed)
+		if f.reached(x.Decided) {
+			p.alpha = 0
+		}
+	case f.voter(x) != nil, f.inExchange(x) && !f.iconOnly(x): // its slot or its exchange's pill takes over
 		p.alpha = 0
-	case !f.refusalStays(x): // it shrinks into its recipient
+	default: // it shrinks into its recipient
 		faded := f.after(x.End).over(160)
 		p.scale = 1 - faded/2
 		p.alpha = 1 - faded
@@ -205,8 +247,8 @@ func (f *Frame) poseOf(x *pacing.Flight, at point) pose {
 	return p
 }
 
-// showsClock reports whether a message has a clock beside it while it waits.
-func (f *Frame) showsClock(x *pacing.Flight) bool {
+// showsHourglass reports whether a message has an hourglass beside it while it waits.
+func (f *Frame) showsHourglass(x *pacing.Flight) bool {
 	return x.Slow && !f.iconOnly(x) && x.Twin == nil && x.Purpose != trace.ToReplicate
 }
 
@@ -220,17 +262,14 @@ func (f *Frame) extent(x *pacing.Flight) box {
 	}
 
 	b := centered(point{}, pillWidth(f.text(x)), pillHeight)
-	if isRefusal(x) {
-		b = centered(point{}, b.w+refusalCrossWidth, pillHeight+4)
-	}
-	if f.showsClock(x) {
+	if f.showsHourglass(x) {
 		b.w += 9
 	}
 	return b
 }
 
 // avoidLabels moves a message from a point of its route, so that it covers no label where it rests:
-// halfway, on its client, or in a still. It also reports whether the message is at rest.
+// halfway, or in a still. It also reports whether the message is at rest.
 func (f *Frame) avoidLabels(x *pacing.Flight, at point) (_ point, rests bool) {
 	b := f.extent(x)
 
@@ -244,11 +283,8 @@ func (f *Frame) avoidLabels(x *pacing.Flight, at point) (_ point, rests bool) {
 		}
 	}
 
-	switch u := f.progress(x); {
-	case x.Slow && (u <= .5 || !isRefusal(x)):
-		dodge(f.route(x).at(.5), 1-math.Abs(2*u-1))
-	case isRefusal(x) && !f.iconOnly(x):
-		dodge(f.route(x)[3], u)
+	if x.Slow {
+		dodge(f.route(x).at(.5), 1-math.Abs(2*f.progress(x)-1))
 	}
 
 	moment := f.opts.Moment
@@ -263,8 +299,13 @@ func (f *Frame) avoidLabels(x *pacing.Flight, at point) (_ point, rests bool) {
 	return at, rests
 }
 
-// iconOnly reports whether a message is an icon without words, because it is one of many.
+// iconOnly reports whether a message is an icon without words, because it is one of many, or a reply
+// whose words are in the pill of its exchange.
 func (f *Frame) iconOnly(x *pacing.Flight) bool {
+	if x.IsReply && !x.Slow && !x.Lost && f.inExchange(x) {
+		return true
+	}
+
 	switch x.Purpose {
 	case trace.ToAcquire, trace.ToRelease, trace.ToExtend:
 		return x.Fan || f.voter(x) != nil || len(f.state.Clients) > 4
@@ -286,8 +327,6 @@ func (f *Frame) body(x *pacing.Flight) {
 		f.copyOfKey(x.Owner)
 	case f.iconOnly(x):
 		f.messageIcon(x)
-	case isRefusal(x):
-		f.refusalPill(f.text(x))
 	case x.IsReply:
 		f.pill("plain", f.text(x), point{})
 	default:
@@ -306,8 +345,10 @@ func (f *Frame) messageIcon(x *pacing.Flight) {
 	switch {
 	case x.IsReply && x.OK:
 		icon = labels.IconCheck
-	case x.IsReply:
+	case isRefusal(x), x.Purpose == trace.ToVote:
 		class, icon = "plain", labels.IconCross
+	case x.IsReply: // an answer such as that to GET is neither a yes nor a no
+		class, icon, radius = "plain", "", 6
 	case x.Purpose == trace.ToRelease:
 		icon = labels.IconUnlocked
 	case x.Purpose == trace.ToExtend:

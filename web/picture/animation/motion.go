@@ -11,6 +11,7 @@
 //   - A box is the rectangle of a machine or a resource, and a card is its background.
 //   - A wire is the curve between two boxes. A tie is a colored wire, such as that from a holder to its key.
 //   - A flight is a message that the script animates, and a cue is an event with its place in the script.
+//   - The news is what has happened last. It is often an exchange: a client's command, and the replies to it.
 //   - A pill is a text on a rounded background, and a sign is an icon on a disc.
 //   - A gate is the bar above a resource that stands for its guard.
 //   - A tone is a CSS class that sets a color.
@@ -61,6 +62,7 @@ type Frame struct {
 
 	flights  []*pacing.Flight // the messages that have left and are still drawn
 	pending  []pending        // with details, the state's other undelivered messages
+	news     news
 	faults   []faultyLink
 	followed *string          // see followedKey; nil until it is needed
 	places   map[string]point // where each message was drawn; nil unless they are targets
@@ -97,6 +99,7 @@ func New(p *draw.Picture, st *trace.State, t trace.Time, o Options) *Frame {
 	if o.Detailed {
 		f.findPending()
 	}
+	f.news = f.findNews()
 	return f
 }
 
@@ -120,6 +123,8 @@ func (f *Frame) Draw() {
 	f.wires()
 	f.faultyWires()
 	f.trails()
+	f.exchangeWires()
+	f.outlines()
 
 	f.banner()
 	for _, n := range f.sentinels {
@@ -147,14 +152,13 @@ func (f *Frame) Draw() {
 	if f.opts.Detailed {
 		f.details()
 	}
-	for _, x := range f.flights {
-		f.message(x)
-	}
+	f.messages()
 }
 
 // annotations draws the pills and signs around the boxes. Most of them move aside for what has been
 // drawn already, so the earlier ones get the better places.
 func (f *Frame) annotations(sides []side) {
+	f.twoHolders()
 	for i := range f.state.Clients {
 		f.carried(&f.state.Clients[i])
 	}
@@ -163,10 +167,10 @@ func (f *Frame) annotations(sides []side) {
 		f.nodeFault(&f.state.Nodes[j])
 	}
 	f.reports()
-	f.twoHolders()
 	f.bounces()
-	f.causes()
 	f.faultSigns(sides)
+	f.placePills()
+	f.causes()
 }
 
 // age is the wall time since something appeared, in milliseconds.

@@ -144,18 +144,6 @@ func TestAShortScreenShortensOnlyTheRoutes(t *testing.T) {
 	}
 }
 
-func TestARefusalStaysUntilTheStoryMovesOn(t *testing.T) {
-	p, o := load(t, "first-lock"), Options{Words: coursetest.Phrases(t, "en")}
-	flights := p.Moment().Script.Flights
-	i := slices.IndexFunc(flights, isRefusal)
-	stop := p.Moment().Script.PositionOf(flights[i].Arrive)
-	for at, want := range map[walltime.Span]bool{flights[1].End - 1: false, flights[i].End - 1: true, stop: true, flights[i+1].End: false} {
-		if got := bytes.Contains(frameAt(p, at, o).SVG(), []byte("declined")); got != want {
-			t.Errorf("at %d ms, a refusal is drawn: %t", at.Milliseconds(), got)
-		}
-	}
-}
-
 func TestAWaitingCopyIsInsideTheTargetOfItsLink(t *testing.T) {
 	p := load(t, "failover")
 	flights := p.Moment().Script.Flights
@@ -214,15 +202,5 @@ func TestEachVoteKeepsThePlaceOfItsNode(t *testing.T) {
 	svg := string(drawState(st, 0, Options{}).SVG())
 	if got := strings.Join(regexp.MustCompile(`"(vote|timeout|refusal) `).FindAllString(svg, 5), ""); got != `"timeout "vote "refusal "vote "vote ` {
 		t.Errorf("A's slots are %s", got)
-	}
-}
-
-func TestEqualTTLsHaveEqualBars(t *testing.T) {
-	p := load(t, "shop")
-	flights := p.Moment().Script.Flights
-	x := flights[slices.IndexFunc(flights, func(x *pacing.Flight) bool { return x.Purpose == trace.ToReplicate })]
-	bars := regexp.MustCompile(`class="fill-who"[^>]* width="(\d+)`).FindAllStringSubmatch(string(frameAt(p, x.End+walltime.Millisecond, Options{}).SVG()), -1)
-	if len(bars) != 3 || bars[0][1] != bars[1][1] {
-		t.Errorf("want equal bars on both nodes, and one on the holder; got %q", bars)
 	}
 }

@@ -46,27 +46,57 @@ func (f *Frame) node(j int) {
 	f.End()
 }
 
-// nodeCard draws a node's background: plain, crashed, outdated, or tinted by the owner of the only lock.
+// nodeCard draws a node's background: plain, crashed, outdated, or filled by the TTL of its only key. It is
+// amber if the node's clock is wrong.
 func (f *Frame) nodeCard(n *trace.NodeState, b box, sinceFault age) {
 	f.rect("card", b, corner)
 
-	k := f.keyOf(n, f.keys[0])
-	hasOneOwner := k != nil && len(f.keys) == 1 && f.sharingClient(k.Name) == nil
+	k, class := f.onlyKey(n)
 	switch {
 	case n.Down:
 		f.card("card crashed", b, sinceFault.over(500))
-	case f.stale(n) || f.read.Unknown(n):
+	case f.stale(n), f.read.Unknown(n), k == nil && f.hasWrongClock(n):
 		f.card("card outdated", b, 1)
-	case hasOneOwner && !trace.InEmptyCluster(f.state):
-		f.card("tinted "+f.who(k.Owner).Class, b, f.keyAge(n, k).over(300))
+	case k != nil:
+		f.group(class, f.keyAge(n, k).over(300))
+		f.keyTank(n, k, b, corner)
+		f.close()
 	}
+	if f.hasWrongClock(n) {
+		f.rect("ring warning", b, corner)
+	}
+}
+
+// onlyKey returns the key that has a node to itself, and the class of its color. It is nil if the node shows
+// no key, several keys, or several holders of one.
+func (f *Frame) onlyKey(n *trace.NodeState) (k *trace.HeldKey, class string) {
+	if trace.InEmptyCluster(f.state) {
+		if len(n.Keys) != 1 || f.hasExpired(n, &n.Keys[0]) {
+			return nil, ""
+		}
+		return &n.Keys[0], f.valueColor(&n.Keys[0])
+	}
+
+	k = f.keyOf(n, f.keys[0])
+	if k == nil || len(f.keys) > 1 || f.sharingClient(k.Name) != nil {
+		return nil, ""
+	}
+	return k, f.who(k.Owner).Class
+}
+
+// hasTTLLine reports whether a node's box is so narrow that the TTL of its only key has a line of its own.
+func (f *Frame) hasTTLLine(b box) bool {
+	return b.w < roomyNode && len(f.keys) == 1 && !trace.InEmptyCluster(f.state)
 }
 
 // lockKeys draws a line on node j's card for each key that the clients use.
 func (f *Frame) lockKeys(j int, b box) {
-	line := box{b.x + 12, b.y + 30, b.w - 24, keyHeight}
+	line := box{b.x + 12, b.y + 33, b.w - 24, keyHeight}
 	if b.w < roomyNode {
-		line = box{b.x + b.w/8, b.y + 34, b.w * 3 / 4, keyHeight}
+		line.x, line.w = b.x+b.w/8, b.w*3/4
+	}
+	if f.hasTTLLine(b) {
+		line.y = b.y + 24 + f.sizes.narrowNode/4
 	}
 	for _, name := range f.keys {
 		if shards := f.state.Shards(); shards.OfNode(j) == shards.OfKey(name) {
@@ -97,14 +127,33 @@ func (f *Frame) header(n *trace.NodeState, b box) {
 
 	y := b.y + 16
 	if b.w < crownedNode || (b.w < roomyNode && !pacing.Replicated(n)) {
-		f.say("strong mid", b.midX(), y+1, b.w-4, name)
+		f.narrowHeader(n, b, name)
 		return
 	}
 	text := f.fit("strong", b.w-20, name)
 	f.label("strong", b.x+11, y, text)
-	if room := b.w - 26 - TextWidth("strong", text); f.fits("", room, note) {
+	room := b.w - 26 - TextWidth("strong", text)
+	if f.hasWrongClock(n) && !f.showsOnlyClock(n) {
+		f.dial(n, point{b.right() - room - 2, y}, smallDial)
+		room -= 2*smallDial + 5
+	}
+	if f.fits("", room, note) {
 		f.say("muted end", b.right()-10, y, room, note)
 	}
+}
+
+// smallDial is the radius of a dial beside a node's name.
+const smallDial = 7.5
+
+// narrowHeader centers a node's name. A wrong clock that has no line of its own gets a dial before the name.
+func (f *Frame) narrowHeader(n *trace.NodeState, b box, name labels.Text) {
+	text := f.fit("strong", b.w-4, name)
+	at := point{b.midX(), b.y + 12 + f.sizes.narrowNode/4}
+	if f.hasWrongClock(n) && !f.showsOnlyClock(n) {
+		f.dial(n, point{at.x - TextWidth("strong", text)/2 - 2, at.y}, smallDial)
+		at.x += smallDial
+	}
+	f.label("strong mid", at.x, at.y, text)
 }
 
 // namesFirstKey reports whether the header of a picture's only node names its first key. It does in a run
@@ -189,6 +238,9 @@ func (f *Frame) nodeFault(n *trace.NodeState) {
 		f.crashSign(n)
 		return
 	}
+	if f.showsOnlyClock(n) {
+		return
+	}
 
 	b := f.boxes[string(n.ID)]
 	room := b.w + 60
@@ -224,7 +276,7 @@ func (f *Frame) crashSign(n *trace.NodeState) {
 
 	at := point{b.x + 5, b.y - 4}
 	if b.w < roomyNode && f.keyOf(n, f.keys[0]) == nil {
-		at = point{b.midX(), b.y + 46}
+		at = point{b.midX(), b.y + 42}
 	}
 	sinceCrash := f.since(trace.Fault, id)
 	f.place("", f.freeSpot(24, 24, at), mix(1.7, 1, sinceCrash.grown(400)), 0, sinceCrash.over(150))

@@ -144,6 +144,16 @@ func (p pen) meter(b box, left countdown, whole trace.Duration) {
 	p.Bar("fill-who", b.units(), filled, nil)
 }
 
+// bar draws a rectangle whose width, which is in pixels, the page updates without a new frame.
+func (p pen) bar(class string, b box, radius float64, width func(trace.Time) float64) {
+	p.S(`<rect class="` + class + `" data-slot="width"`)
+	p.Attr("x", unit(b.x))
+	p.Attr("height", unit(b.h))
+	p.Attr("rx", unit(radius))
+	p.Slot(draw.Width, func(t trace.Time) (w, _ int32) { return unit(width(t)), 0 })
+	p.S("/>")
+}
+
 // sign draws an icon on a disc. Its class is "solid", "plain" or "amber", and may add a tone.
 func (p pen) sign(class, path string, at point, radius float64) {
 	p.reserve(centered(at, 1.8*radius, 1.8*radius))

@@ -17,9 +17,10 @@ type Playback struct {
 	// it still exceeds MaxHeight, it gets wider, so that it keeps the page's width when it is scaled down.
 	Compact bool
 
-	// SkipsPauses offers Resume on a client that the scenario has paused. No action can shorten that
-	// pause, but the stepper skips to its end.
-	SkipsPauses bool
+	// Stepping says that the stepper has the caption, which describes the events from number Opens on.
+	// It also offers Resume on a client that the scenario has paused, because the stepper can skip that pause.
+	Stepping bool
+	Opens    int
 
 	Rules *tap.Rules // the taps that a challenge offers; nil elsewhere
 

@@ -80,11 +80,13 @@ func (f *Frame) clearance(b box) (move point, free bool) {
 }
 
 // freeSpot returns the center of the free place of a size that is nearest to one of some points.
+// A small move from an earlier point is better than a later point.
 func (f *Frame) freeSpot(w, h float64, wanted ...point) (best point) {
+	const smallMove = 8
 	least := math.Inf(1)
-	for _, at := range wanted {
+	for i, at := range wanted {
 		move, free := f.clearance(centered(at, w, h))
-		cost := move.length()
+		cost := move.length() + smallMove*float64(i)
 		if !free {
 			cost += maxShift
 		}

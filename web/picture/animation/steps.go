@@ -58,11 +58,9 @@ func (f *Frame) steps(sides []side) {
 	for _, j := range f.nodes {
 		f.nodeFault(&f.state.Nodes[j])
 	}
-	f.releases()
 	f.faultSigns(sides)
-	for _, x := range f.flights {
-		f.message(x)
-	}
+	f.placePills()
+	f.messages()
 }
 
 // stepList draws a client as its votes and its five steps. Each step gets its result when it is played.
@@ -192,27 +190,5 @@ func (f *Frame) validitySum(c *trace.ClientState, bar box, decided bool) {
 		f.say("toned mid", x, y+lineHeight, column, labels.Say("motion.sum."+t.name))
 		f.label("mid", x-column/2+t.signShift, y, t.sign)
 		f.close()
-	}
-}
-
-// releases marks each node that the release of a failed attempt has been sent to. The nodes
-// share one label, which is wider than a node.
-func (f *Frame) releases() {
-	var last *pacing.Flight
-	for _, x := range f.opts.Moment.Script.Flights {
-		if x.From == string(f.stepper.ID) && x.Purpose == trace.ToRelease && f.reached(x.End) {
-			f.part("released", x.Msg, f.tone(x))
-			f.stroke("tie", f.route(x), .4)
-			f.End()
-			last = x
-		}
-	}
-
-	if last != nil {
-		b := f.boxes[last.From]
-		f.part("release-command", "", f.tone(last))
-		command := f.fit("strong", b.w, f.read.Flight(last, true))
-		f.float("solid", command, point{b.midX(), f.route(last).at(.5).y})
-		f.End()
 	}
 }

@@ -68,7 +68,7 @@ func (f *Frame) slots(c *trace.ClientState) (granted int) {
 		case trace.Refused:
 			f.sign("refusal plain edge", labels.IconCross, at, r)
 		case trace.NoAnswer:
-			f.sign("timeout amber", labels.IconClock, at, r)
+			f.sign("timeout plain warning", labels.IconUnknown, at, r)
 		default:
 			f.Circle("slot", unit(at.x), unit(at.y), unit(r))
 		}
@@ -103,11 +103,20 @@ func (f *Frame) tally(c *trace.ClientState) {
 
 // voter returns the client that shows x as a vote in one of its slots, or nil.
 func (f *Frame) voter(x *pacing.Flight) *trace.ClientState {
-	if !f.tallied || x.Purpose != trace.ToAcquire {
+	if x.Purpose != trace.ToAcquire {
 		return nil
 	}
-	if c := f.state.Client(trace.ClientID(x.To)); c != nil && f.needsQuorum(c) {
-		return c
+	return f.tallying(x.To, x.From)
+}
+
+// tallying returns the client with an id if it has a slot for a node, or else nil.
+func (f *Frame) tallying(id, node string) *trace.ClientState {
+	if !f.tallied {
+		return nil
 	}
-	return nil
+	c := f.state.Client(trace.ClientID(id))
+	if c == nil || !f.needsQuorum(c) || !slices.Contains(c.Nodes, trace.NodeID(node)) {
+		return nil
+	}
+	return c
 }

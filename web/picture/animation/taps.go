@@ -3,7 +3,6 @@ package animation
 import (
 	"slices"
 
-	"lockstep/sim/analysis/belief"
 	"lockstep/sim/trace"
 	"lockstep/web/picture/draw"
 	"lockstep/web/picture/labels"
@@ -22,11 +21,6 @@ const (
 	iconScissors  = "M-2-2 6.5 4M-2 2 6.5-4M-2-2A2.3 2.3 0 1 0-2.1-1.9M-2 2A2.3 2.3 0 1 1-2.1 1.9"
 
 	signRadius = 10
-	// scissorsRise is the height of a client's scissors above it, which keeps their targets apart.
-	scissorsRise = 27
-	// compactScissorsRise is that height on a compact picture's route to a quorum, where the other
-	// client's wires pass just above it.
-	compactScissorsRise = signRadius
 	// maxScissors is the most clients that have room for scissors.
 	maxScissors = 4
 )
@@ -44,32 +38,31 @@ func (f *Frame) scissors() (targets []Target) {
 		return nil
 	}
 
-	nodeID := func(j int) string { return string(f.state.Nodes[j].ID) }
-	node := f.nodes[len(f.nodes)/2]
-	if primary := belief.Primary(f.state); slices.Contains(f.nodes, primary) {
-		node = primary
-	}
-	reach := .3 // how far along its client's wire a target may move sideways
-	if len(f.nodes) > 1 && len(f.state.Clients) == 2 && f.bridged(nodeID(f.nodes[0]), nodeID(f.nodes[1])) {
-		reach = .6 // on a short route, the scissors would otherwise lie on a replica's link
-	}
-
 	for i := range f.state.Clients {
 		id := string(f.state.Clients[i].ID)
-		b := f.boxes[id]
-		at := point{b.midX(), b.y - scissorsRise}
-		if f.quorum && f.opts.Compact {
-			at.y = b.y - compactScissorsRise
-		}
-		if !f.quorum { // follow the client's one wire up to that height
-			wire := f.wire(id, nodeID(node))
-			for u := 0.; u < reach && wire.at(u).y > at.y; u += .02 {
-				at.x = wire.at(u).x
-			}
-		}
-		targets = append(targets, Target{linkThing(id, tap.EveryNode), around(at, 0)})
+		targets = append(targets, Target{linkThing(id, tap.EveryNode), around(f.scissorsCorner(i), 0)})
 	}
 	return targets
+}
+
+// scissorsCorner returns the place of client i's scissors: its top left corner, or a bottom one if that is
+// too near its neighbor's sign. Two clients use their outer corners, because "two holders" hangs between them.
+func (f *Frame) scissorsCorner(i int) point {
+	b := f.boxes[string(f.state.Clients[i].ID)]
+	switch {
+	case !f.clientsAreClose():
+		return point{b.x + 4, b.y + 1}
+	case i == 1 && len(f.state.Clients) == 2:
+		return point{b.right() - 4, b.bottom() - 1}
+	}
+	return point{b.x + 4, b.bottom() - 1}
+}
+
+// clientsAreClose reports whether a finger could not tell a client's top left corner from its neighbor's top right one.
+func (f *Frame) clientsAreClose() bool {
+	const fingerReach = 30
+	clients := f.state.Clients
+	return len(clients) > 1 && f.boxes[string(clients[1].ID)].x-f.boxes[string(clients[0].ID)].right() < fingerReach
 }
 
 // TapName says what a tap on a target does. It is empty if the target opens its menu instead.
@@ -98,7 +91,7 @@ func (f *Frame) tapOn(t Target) tap.Tap {
 	if x.Kind == "" && t.Thing.Kind == taptarget.Resource && shop.In(f.state) { // the next holder is about to come
 		x.Kind = tap.Slow
 	}
-	if x.Kind == "" && t.Thing.Kind == taptarget.Client && f.opts.SkipsPauses { // any other client has a tap
+	if x.Kind == "" && t.Thing.Kind == taptarget.Client && f.opts.Stepping { // any other client has a tap
 		x = tap.Tap{Kind: tap.Resume, Who: t.Thing.Name}
 	}
 	return x

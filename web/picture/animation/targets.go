@@ -20,7 +20,7 @@ type Target struct {
 // Targets returns the selectable objects, from back to front. Messages, and links other than those of
 // replication, are selectable only with details.
 func (f *Frame) Targets() []Target {
-	targets := append(f.linkTargets(), f.scissors()...)
+	targets := f.linkTargets()
 	if trace.InEmptyCluster(f.state) && f.tappable() {
 		return append(targets, f.powerButtons()...)
 	}
@@ -33,6 +33,7 @@ func (f *Frame) Targets() []Target {
 	for i := range f.state.Clients {
 		machine(taptarget.Client, string(f.state.Clients[i].ID))
 	}
+	targets = append(targets, f.scissors()...)
 	for j := range f.state.Nodes {
 		machine(taptarget.Node, string(f.state.Nodes[j].ID))
 	}
@@ -75,7 +76,7 @@ func (f *Frame) linkTargets() (targets []Target) {
 		}
 
 		width := 0.
-		if w := f.wire(from, to); w[0].y == w[3].y && !f.sagsToScissors(w) {
+		if w := f.wire(from, to); w[0].y == w[3].y && !f.sagsUnderSign(w) {
 			width = min(math.Abs(w[3].x-w[0].x), minRoute) - 12
 		}
 		targets = append(targets, Target{linkThing(from, to), around(at, width)})
@@ -91,7 +92,7 @@ func (f *Frame) linkTargets() (targets []Target) {
 			from, to := string(n.Follows), string(n.ID)
 			wire := f.wire(from, to)
 			place := .5
-			if f.sagsToScissors(wire) {
+			if f.sagsUnderSign(wire) {
 				place = .75
 			}
 			add(from, to, wire.at(place))
@@ -100,8 +101,8 @@ func (f *Frame) linkTargets() (targets []Target) {
 	return targets
 }
 
-// sagsToScissors reports whether a link between two nodes sags toward the clients' scissors in free play.
-func (f *Frame) sagsToScissors(w curve) bool {
+// sagsUnderSign reports whether a link between two nodes sags in free play, where its sign must stay on it.
+func (f *Frame) sagsUnderSign(w curve) bool {
 	return f.tappable() && f.opts.Rules == nil && w[1].y != w[0].y
 }
 

@@ -1,7 +1,6 @@
 package animation
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
@@ -22,7 +21,7 @@ func (f *Frame) wire(from, to string) curve {
 	case a.y == b.y:
 		return f.wireAcross(from, to, a, b)
 	}
-	return f.wireDown(from, a, b)
+	return f.wireDown(from, to, a, b)
 }
 
 // wireAcross returns the curve between two boxes on one line. from has the left box, and to the right one.
@@ -45,10 +44,11 @@ func (f *Frame) wireAcross(from, to string, left, right box) curve {
 	return curve{{start, y}, {start + 16, y + sag}, {end - 16, y + sag}, {end, y}}
 }
 
-// wireDown returns the curve from the upper box, which is that of from, to a lower one.
-func (f *Frame) wireDown(from string, upper, lower box) curve {
+// wireDown returns the curve from the upper box, which is that of from, to the lower one.
+func (f *Frame) wireDown(from, to string, upper, lower box) curve {
 	start, end := point{upper.midX(), upper.bottom()}, point{lower.midX(), lower.y}
 	bend := .55
+	voter := f.tallying(to, from)
 
 	switch node := f.state.Node(trace.NodeID(from)); {
 	case node == nil && f.gated: // from a client to a gate
@@ -57,8 +57,10 @@ func (f *Frame) wireDown(from string, upper, lower box) curve {
 		end.x += (start.x - end.x) * lower.w / f.width / 2
 	case node.Role == trace.RoleSentinel:
 		end.x = f.sentinelPort(upper, lower)
-	case f.stepper != nil:
-		end.x = start.x
+	case voter != nil:
+		slot, _ := f.slot(voter, node.ID)
+		end.x = slot.x
+		bend = .45
 	case f.quorum:
 		end.x += (start.x/f.width - .5) * lower.w / 4
 		bend = .35
@@ -166,7 +168,8 @@ func (f *Frame) link(class, from, to string) {
 }
 
 // nodeWire joins a client to node j. A client that believes it holds the lock is tied to the nodes that have
-// its key, or that it relies on. Other pairs get at most a hairline.
+// its key, or that it relies on. Under a quorum, a client has no other wires than those to its keys,
+// because all of them would be a tangle.
 func (f *Frame) nodeWire(c *trace.ClientState, j int) {
 	n := &f.state.Nodes[j]
 	if f.opts.Mutexes { // outline the process that contains both
@@ -177,26 +180,51 @@ func (f *Frame) nodeWire(c *trace.ClientState, j int) {
 
 	hasKey := belief.Holds(f.state, c, j) && n.Role != trace.RoleReplica
 	relies := belief.Counted(c, j) && (f.quorum || !belief.Agrees(f.state, c))
-	if c.Belief != nil && (hasKey || relies) {
+	switch {
+	case c.Belief != nil && (hasKey || (relies && !f.lostToRival(n, c))):
 		f.tie(c, n, hasKey)
-	} else if f.servesClients(n) && f.showsHairline(c, hasKey) {
+	case f.crowded() || !f.servesClients(n):
+		return
+	case f.quorum && hasKey:
+		f.link("tie aside", string(n.ID), string(c.ID))
+	case !f.quorum && (c.Belief == nil || relies):
 		f.link("wire", string(n.ID), string(c.ID))
 	}
 }
 
-// tie draws the line from a node to a holder: solid while the node has its key, and dashed when only
-// the belief is left.
-func (f *Frame) tie(c *trace.ClientState, n *trace.NodeState, hasKey bool) {
-	id := string(c.ID)
-	class, alpha := "tie", 1.
-	if !hasKey || f.read.Unknown(n) {
-		class = "tie believed"
-	} else if f.quorum {
-		alpha = .6 - .42*f.rivalry(id)
+// lostToRival reports whether a node has given a client's lock to another, since the client acquired it.
+func (f *Frame) lostToRival(n *trace.NodeState, c *trace.ClientState) bool {
+	if c.SharesKey() {
+		return false
+	}
+	if k := f.keyOf(n, c.Key); k != nil {
+		return k.Owner != string(c.ID)
 	}
 
-	grown := f.since(trace.Hold, id).grown(500)
-	f.stroke(class, f.wire(string(n.ID), id).upTo(grown), alpha)
+	setsKey := func(k trace.Key) bool { return k.Name == c.Key }
+	for _, e := range slices.Backward(f.past()) {
+		if e.T <= c.Belief.Since {
+			break
+		}
+		grants := e.Kind == trace.Exec && e.Purpose == trace.ToAcquire && e.OK && e.Node == n.ID
+		if grants && e.Who != string(c.ID) && slices.ContainsFunc(e.Keys, setsKey) {
+			return true
+		}
+	}
+	return false
+}
+
+// tie draws the line from a node to a holder: solid while the node has its key, and dashed when only
+// the belief is left. It is thin during another client's exchange.
+func (f *Frame) tie(c *trace.ClientState, n *trace.NodeState, hasKey bool) {
+	id := string(c.ID)
+	class := "tie"
+	if !hasKey || f.read.Unknown(n) {
+		class = "tie believed"
+	} else if f.hasRival(id) {
+		class = "tie aside"
+	}
+	f.stroke(class, f.wire(string(n.ID), id), 1)
 }
 
 // servesClients reports whether clients send their commands to n.
@@ -205,52 +233,6 @@ func (f *Frame) servesClients(n *trace.NodeState) bool {
 		return n.ID == oldPrimary
 	}
 	return n.Role != trace.RoleReplica && !belief.Replaced(f.state, n)
-}
-
-// showsHairline reports whether a client has a hairline to a node, which may have its key. With a
-// quorum, most clients have none, because all those wires would be a tangle.
-func (f *Frame) showsHairline(c *trace.ClientState, hasKey bool) bool {
-	switch {
-	case f.crowded():
-		return false
-	case f.quorum && c == f.loneClient():
-		return true
-	case c.Belief != nil:
-		return false
-	case !f.quorum:
-		return true
-	}
-
-	awaitsFirstVote := c == &f.state.Clients[0] && c.Attempt <= 1 && c.OKs == 0 && c.Count == nil
-	return hasKey || awaitsFirstVote || f.stepper != nil || shop.In(f.state)
-}
-
-// loneClient returns the only client at work, or nil if there are several. If there is none, it
-// returns the last one that has finished, so that its wires do not vanish with its result.
-func (f *Frame) loneClient() *trace.ClientState {
-	var working, finished *trace.ClientState
-	for i := range f.state.Clients {
-		c := &f.state.Clients[i]
-		if c.Phase == trace.PhaseDone || c.Phase == trace.PhaseGaveUp {
-			finished = c
-		} else if c.Phase != "" {
-			if working != nil {
-				return nil
-			}
-			working = c
-		}
-	}
-	return cmp.Or(working, finished)
-}
-
-// rivalry returns how far a client's ties step back for another client's messages, from 0 to 1.
-func (f *Frame) rivalry(id string) (most float64) {
-	for _, x := range f.flights {
-		if x.Owner != id {
-			most = max(most, f.after(x.Start).over(300)*(1-f.after(x.End).over(500)))
-		}
-	}
-	return most
 }
 
 // resourcesOf returns the resources, or the table, that a client works on.

@@ -10,27 +10,45 @@ import (
 
 	"lockstep/server/testing/coursetest"
 	"lockstep/sim/analysis/livereading"
-	"lockstep/sim/run"
 	"lockstep/sim/trace"
-	"lockstep/sim/world"
 	"lockstep/web/picture/draw"
 	"lockstep/web/playback/pacing"
 )
 
-func TestALoneClientKeepsItsWires(t *testing.T) {
-	engine := world.NewEngine()
-	defer engine.Close()
-	const clients = "[{id: A, work: {on: invoice-42, takes: 1s}}, {id: B, start: 5s, work: {on: invoice-42, takes: 1s}}]"
-	inTurn := []run.Param{{Name: "lock.order", Value: "sequential"}, {Name: "clients", Value: clients}}
-	events, err := coursetest.Library(t).Play(engine, &run.Run{Scenario: "redlock-node-down", Params: inTurn}, 0)
-	if err != nil {
-		t.Fatal(err)
+func TestAQuorumHasOnlyTheWiresThatMatter(t *testing.T) {
+	p := load(t, "redlock-steps-pause")
+	p.Pause()
+	for _, tt := range []struct {
+		name           string
+		at             trace.Time
+		ties, believed int
+	}{
+		{"before the first request", 0, 0, 0},
+		{"A holds the lock", 5000, 5, 0},
+		{"A's keys have expired", 10_500, 0, 5},
+		{"B owns the nodes", 11_500, 5, 0},
+		{"B has released them", 13_500, 0, 0},
+	} {
+		at := tt.at * trace.Time(trace.Millisecond)
+		p.SeekTo(at, -1)
+		f := drawState(p.State(), at, Options{Moment: p.Moment()})
+		svg := partOf(f, "wires-A") + partOf(f, "wires-B")
+		got := [...]int{strings.Count(svg, `"tie"`), strings.Count(svg, `"tie believed"`), strings.Count(svg, `"wire"`)}
+		if want := [...]int{tt.ties, tt.believed, len(p.State().Clients)}; got != want {
+			t.Errorf("%s: ties, believed ties and wires to the resource are %v, want %v", tt.name, got, want)
+		}
 	}
-	for _, e := range events {
-		st := trace.Fold(events, e.T)
-		svg := string(drawState(st, e.T, Options{Words: coursetest.Phrases(t, "en")}).SVG())
-		if n := strings.Count(svg, `class="wire`) + strings.Count(svg, `class="tie`); n < len(st.Nodes)+len(st.Clients) {
-			t.Fatalf("at %v, there are %d wires for %d nodes and the resource", e.T, n, len(st.Nodes))
+}
+
+func TestAWireEndsAboveTheSlotOfItsVote(t *testing.T) {
+	f := frameAt(load(t, "redlock"), 0, Options{})
+	for i := range f.state.Clients {
+		c := &f.state.Clients[i]
+		for _, node := range c.Nodes {
+			slot, _ := f.slot(c, node)
+			if got := f.wire(string(c.ID), string(node))[0].x; got != slot.x {
+				t.Errorf("the wire from %s to %s starts at x = %v, want %v", c.ID, node, got, slot.x)
+			}
 		}
 	}
 }

@@ -39,6 +39,7 @@ const (
 	Remark       NoteKind = iota
 	Continuation          // the two are one sentence
 	Warning
+	Result // of the step that the client has just taken
 )
 
 // Status says what a client is doing. Special kinds of run and of lock come first. Otherwise a crash
@@ -129,7 +130,7 @@ func (v *Reader) phaseStatus(c *trace.ClientState) Status {
 	case trace.PhaseGaveUp:
 		return Status{State: Finished, Icon: IconCross, Title: Say("scene.gave-up"), Note: v.attemptNote(c)}
 	case trace.PhaseWait, trace.PhaseUndecided:
-		s := Status{Icon: IconClock, Title: Say("scene.waits"), Note: v.attemptNote(c)}
+		s := Status{Icon: IconWaiting, Title: Say("scene.waits"), Note: v.attemptNote(c)}
 		if belief.Votes(c) && c.Waits > 0 { // show the backoff, since its length decides who wins after a split vote
 			s.Title = Say("scene.pod.backoff", "time", strings.TrimPrefix(draw.FormatOffset(c.Waits), "+"))
 		}
@@ -149,7 +150,7 @@ func (v *Reader) orderStatus(c *trace.ClientState) Status {
 	case trace.PhaseGiveBack:
 		return Status{Icon: IconUnlocked, Title: Say("scene.gives-back")}
 	}
-	return Status{Icon: IconClock, Title: Say("scene.wants-in")}
+	return Status{Icon: IconWaiting, Title: Say("scene.wants-in")}
 }
 
 func (v *Reader) ownsKeyWithoutTTL(c *trace.ClientState) bool {

@@ -21,7 +21,7 @@ func (v *Reader) ClientFault(c *trace.ClientState) (Text, string) {
 	case c.Stalled:
 		return v.stall(), IconSlow
 	}
-	return v.clockFault(c.WallClock), IconClock
+	return v.ClockFault(c.WallClock), IconClock
 }
 
 func (v *Reader) stall() Text {
@@ -60,7 +60,8 @@ func (v *Reader) signal(c *trace.ClientState) Text {
 	return Text{}
 }
 
-func (v *Reader) clockFault(c trace.Clock) Text {
+// ClockFault says how far a clock is off, or how fast it runs. It is empty for a clock that is right.
+func (v *Reader) ClockFault(c trace.Clock) Text {
 	if c.Rate() != trace.Million {
 		return Say("scene.clock-rate", "rate", words.Ratio(c.Rate()))
 	}

@@ -18,6 +18,24 @@ func (v *Reader) Flight(f *pacing.Flight, technical bool) Text {
 	return v.request(f, name, technical)
 }
 
+// Answer returns a reply as it follows its request in one pill. It can be shorter than the reply alone,
+// because the request says what it is about.
+func (v *Reader) Answer(reply *pacing.Flight, technical bool) Text {
+	name := MessageName(&trace.Message{Name: reply.Msg, Purpose: reply.Purpose, Reply: reply.Reply, OK: reply.OK})
+	changesLock := reply.Purpose == trace.ToRelease || reply.Purpose == trace.ToExtend
+	switch {
+	case strings.HasPrefix(reply.Reply, "(error)"):
+		return v.Flight(reply, technical)
+	case changesLock && reply.OK && (!technical || reply.Purpose == trace.ToExtend):
+		return Literal("OK")
+	case changesLock && (!technical || reply.Purpose == trace.ToExtend):
+		return Say("motion.not-yours")
+	case changesLock, reply.Purpose == trace.ToNumber:
+		return bareReply(name)
+	}
+	return v.Flight(reply, technical)
+}
+
 // request labels a request by its purpose if there is a phrase for that, and otherwise by its command.
 // name is its [MessageName].
 func (v *Reader) request(f *pacing.Flight, name string, technical bool) Text {

@@ -10,6 +10,7 @@ const (
 	IconPause    = "M-2.3-4.5v9M2.3-4.5v9"
 	IconSlow     = "M-4-5.5H4L-4 5.5H4Z"
 	IconClock    = "M0-6A6 6 0 0 0 0 6 6 6 0 0 0 0-6M0-3V0l2.4 1.6"
+	IconWaiting  = "M-5.5 0h1M-.5 0h1M4.5 0h1" // three dots
 	IconPulse    = "M-7 1H-3L-1-5 2 5 4 1H7"
 	IconShield   = "M0-6.5 5.5-4.5V0C5.5 3.5 3 5.5 0 7-3 5.5-5.5 3.5-5.5 0V-4.5Z"
 	IconEye      = "M-8 0Q0-9 8 0Q0 9-8 0ZM0-.5v1"

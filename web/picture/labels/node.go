@@ -17,7 +17,7 @@ func (v *Reader) NodeFault(n *trace.NodeState) Text {
 	if text := v.Reported(n); text.Key != "" {
 		return text
 	}
-	if text := v.clockFault(n.Clock); text.Key != "" {
+	if text := v.ClockFault(n.Clock); text.Key != "" {
 		return text
 	}
 	if e := v.lastWipe(n); e != nil {

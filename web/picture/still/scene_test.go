@@ -191,8 +191,8 @@ func TestHugeTTL(t *testing.T) {
 	for _, layout := range layouts {
 		svg := still.Draw(&st, 0, still.Options{Words: words(t, "en"), Layout: layout}).SVG()
 		checkMarkup(t, svg)
-		if full := regexp.MustCompile(`class="meter"[^>]* (width="[^"]+").*class="fill-who"[^>]* (width="[^"]+")`).FindSubmatch(svg); full == nil || string(full[1]) != string(full[2]) {
-			t.Errorf("layout %d: the bar of a new key is not full: %s", layout, svg)
+		if !regexp.MustCompile(`class="drained"[^>]* width="0"`).Match(svg) {
+			t.Errorf("layout %d: the tank of a new key is not full: %s", layout, svg)
 		}
 		if !bytes.Contains(svg, []byte(">21474836.47<")) {
 			t.Errorf("layout %d: the TTL is not clamped: %s", layout, svg)

@@ -56,7 +56,7 @@ func TestOneMovePlaysOneOfRedlocksSteps(t *testing.T) {
 				}
 			}
 		}
-		if got := count(`class="tie"`); releases > 0 && got != releases || count(">DEL if mine<") != min(releases, 1) || count(">DEL<") > 0 {
+		if got := count(`class="tie current`) + count(`class="tie unanswered`) + count(`class="tie aside`); releases > 0 && got != releases || count(">DEL if mine") != min(releases, 1) || count(">DEL<") > 0 {
 			t.Errorf("crashed %05b: %d releases, want %d that show their token check", crashed, got, releases)
 		}
 		if releases > 0 && count(">9848 ms<") > 0 {

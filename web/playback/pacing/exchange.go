@@ -42,6 +42,8 @@ func (m *messages) send(e *trace.Event) (f *Flight, opened *exchange) {
 	f.Owner = e.To
 	if c := m.calls[name]; c != nil && c.reply == nil {
 		c.reply = f
+		f.Counterpart = c.request
+		c.request.Counterpart = f
 		return f, nil
 	}
 	return f, m.addCall(name, &call{reply: f}, e) // a duplicate, or a message to a subscriber

@@ -28,7 +28,7 @@ func (s *Script) record(items []*item) {
 		s.clock = append(s.clock, tick{position, it.T})
 		s.End = max(s.End, it.rest, position)
 
-		cue := Cue{Event: it.Event, Position: position, At: position, Shown: it.shown}
+		cue := Cue{Event: it.Event, Position: position, At: position, Shown: it.shown, Flight: it.flight}
 		if it.shown {
 			switch {
 			case it.Kind == trace.Send:

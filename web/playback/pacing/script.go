@@ -54,6 +54,7 @@ type Cue struct {
 	Position walltime.Span // where the playhead passes it; positions increase along the trace
 	At       walltime.Span // when it appears; before Position for a request that overtakes a reply
 	Shown    bool          // it takes time of its own
+	Flight   *Flight       // the message that it concerns, which may not fly; or nil
 }
 
 // A Flight is a message on its way.
@@ -65,6 +66,7 @@ type Flight struct {
 	Slow         bool // it waits halfway while other things happen
 	Lost         bool
 	Twin         *Flight // the other copy of a request that the network duplicated, or nil
+	Counterpart  *Flight // the reply to a request, or the request of a reply; or nil
 	Start, End   walltime.Span
 	Effect       *trace.Event  // what its recipient did with it, or nil
 	Decided      walltime.Span // when that effect appears; after End if a guard checks it first
@@ -75,6 +77,9 @@ type Flight struct {
 	flies   bool         // it is drawn
 	quick   bool         // it is part of a shop's routine
 }
+
+// Flies reports whether a message is drawn on its way. Otherwise it has no wall times.
+func (f *Flight) Flies() bool { return f.flies }
 
 // A tick ties simulated time to wall time. Time passes evenly between two ticks.
 type tick struct {

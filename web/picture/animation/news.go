@@ -1,0 +1,190 @@
+package animation
+
+import (
+	"slices"
+	"sort"
+
+	"lockstep/sim/trace"
+	"lockstep/web/playback/keyevents"
+	"lockstep/web/playback/pacing"
+)
+
+// sameMoment is the simulated time within which two events belong to one moment of the story.
+const sameMoment = 20 * trace.Millisecond
+
+// maxRivals is the most clients whose simultaneous requests for the lock have a pill each.
+const maxRivals = 3
+
+// news is what has happened last. The frame shows it until something else happens, so that it can be read
+// without its caption. It has exchanges, as when B asks n4 for the lock, or else events, as when a key
+// expires on five nodes.
+type news struct {
+	exchanges []*exchange  // the latest first; the others are those of its rivals
+	events    []pacing.Cue // of one kind, the latest first
+}
+
+// findNews reads the past backward, as far as it belongs to the latest exchange or event.
+func (f *Frame) findNews() (n news) {
+	var step *pacing.Cue // in the stepper, the last event, if it is in a client's own code
+	var movedOn []string // the clients that have since begun another phase
+
+	past := f.past()
+	for i := len(past) - 1; i >= 0; i-- {
+		cue := &past[i]
+		if len(n.exchanges) > 0 && n.exchanges[0].began().Sub(cue.T) > sameMoment {
+			break
+		}
+		if f.opts.Stepping && cue.Seq < f.opts.Opens {
+			break
+		}
+
+		if bounced(cue) || f.endsStory(cue) {
+			return n
+		}
+		if isIncident(cue) {
+			if len(n.exchanges) == 0 {
+				n.events = series(past[:i+1])
+			}
+			return n
+		}
+
+		if cue.Kind == trace.Phase && !slices.Contains(movedOn, cue.Who) {
+			movedOn = append(movedOn, cue.Who)
+		}
+		if f.opts.Stepping && i == len(past)-1 && cue.Flight == nil && f.isClient(cue.Who) {
+			step = cue
+		}
+		if request := requestOf(cue); f.isNews(request) && (step == nil || step.Who == request.From) {
+			n.add(request, cue.Kind == trace.Timeout, slices.Contains(movedOn, request.From))
+		}
+	}
+
+	if len(n.exchanges) == 0 && step != nil {
+		n.events = []pacing.Cue{*step}
+	}
+	return n
+}
+
+// bounced reports whether a cue is about a request that a gate has rejected. The bounce shows that exchange.
+func bounced(cue *pacing.Cue) bool {
+	request := requestOf(cue)
+	if request == nil || request.Effect == nil {
+		return false
+	}
+	return isAccess(request.Effect) && blocked(request.Effect) && request.Effect.Seq <= cue.Seq
+}
+
+// endsStory reports whether a cue ends a run whose verdict follows. An author's last caption may instead be
+// about the last exchange.
+func (f *Frame) endsStory(cue *pacing.Cue) bool {
+	return cue.Kind == trace.End && !f.opts.Moment.Telling.Authored()
+}
+
+// isIncident reports whether a cue is a change to a machine that no client has asked for.
+func isIncident(cue *pacing.Cue) bool {
+	switch cue.Kind {
+	case trace.Fault, trace.Heal, trace.Expire, trace.SDown, trace.Promote, trace.Demote:
+		return cue.Shown
+	}
+	return cue.Kind == trace.Exec && cue.Who == trace.Operator
+}
+
+// series returns the last of some cues, and those of its kind that directly precede it.
+func series(cues []pacing.Cue) (alike []pacing.Cue) {
+	last := cues[len(cues)-1]
+	for _, cue := range slices.Backward(cues) {
+		if cue.Kind != last.Kind || last.T.Sub(cue.T) >= trace.Second {
+			break
+		}
+		alike = append(alike, cue)
+	}
+	return alike
+}
+
+// requestOf returns the request that a cue is about, itself or through its reply, or nil.
+func requestOf(cue *pacing.Cue) *pacing.Flight {
+	if cue.Flight != nil && cue.Flight.IsReply {
+		return cue.Flight.Counterpart
+	}
+	return cue.Flight
+}
+
+// isNews reports whether a request, which may be nil, is drawn as part of an exchange.
+func (f *Frame) isNews(request *pacing.Flight) bool {
+	if request == nil || !f.isClient(request.From) || !f.has(request.From) || !f.has(request.To) {
+		return false
+	}
+	return f.opts.Stepping || f.isTold(request)
+}
+
+// isTold reports whether a request replaces the exchange before it, outside the stepper. A new holder's
+// read and token do not, because the caption is still about its lock.
+func (f *Frame) isTold(request *pacing.Flight) bool {
+	toResource := f.state.Resource(request.To) != nil
+	switch {
+	case toResource && request.Purpose == trace.ToRead:
+		return f.lastBeatIs(keyevents.Skipped, request.From)
+	case toResource && request.Purpose == trace.ToNumber:
+		return false
+	case request.Purpose == trace.ToRelease && f.lastBeatIs(keyevents.Released, request.From):
+		return true
+	}
+	return request.Flies()
+}
+
+// lastBeatIs reports whether the last beat that has happened is of a kind, and about a client.
+func (f *Frame) lastBeatIs(kind keyevents.Kind, who string) bool {
+	beats := f.opts.Moment.Script.Captions
+	next := sort.Search(len(beats), func(i int) bool { return beats[i].Event >= f.opts.Moment.Happened })
+	return next > 0 && beats[next-1].Kind == kind && beats[next-1].Who == who
+}
+
+// add puts a request into its client's exchange, if it belongs to the news. over says that the client
+// has gone on to its next phase.
+func (n *news) add(request *pacing.Flight, timedOut, over bool) {
+	for _, x := range n.exchanges {
+		if x.client() == request.From {
+			x.add(request, timedOut)
+			return
+		}
+	}
+
+	if len(n.exchanges) == 0 || (len(n.exchanges) < maxRivals && n.exchanges[0].competesWith(request)) {
+		n.exchanges = append(n.exchanges, &exchange{calls: []call{{request, timedOut}}, over: over})
+	}
+}
+
+// outlines draws a ring around each box that the latest events have changed.
+func (f *Frame) outlines() {
+	if len(f.news.events) == 0 {
+		return
+	}
+
+	f.part("outlines", "", "")
+	defer f.End()
+	for _, e := range f.news.events {
+		id := string(e.Node)
+		if id == "" {
+			id = e.Who
+		}
+		if !f.has(id) || e.Kind == trace.SDown {
+			continue
+		}
+
+		tone := "warning"
+		if e.Kind != trace.Fault && f.isClient(id) {
+			tone = f.who(id).Class
+		}
+		const margin = 3.5
+		b := f.boxes[id]
+		f.rect("ring "+tone, b.grow(margin), corner+margin)
+	}
+}
+
+// latestEvent returns the event that is the news, if it is about a client, or else nil.
+func (f *Frame) latestEvent(c *trace.ClientState) *trace.Event {
+	if events := f.news.events; len(events) > 0 && events[0].Who == string(c.ID) {
+		return events[0].Event
+	}
+	return nil
+}
