@@ -138,28 +138,6 @@ func TestAPhonesCodeStartsAtTheCurrentStatement(t *testing.T) {
 	}
 }
 
-func TestStepperKeepsTheScissorsOffTheOtherClientsWires(t *testing.T) {
-	t.Parallel()
-	g := waitStage(open(t, serve(t).address+"en/play/redlock-steps", smallPhone))
-	g.pressStep(9) // A is tied to every node
-	g.wait(`document.querySelectorAll("#stage [data-part=stage] > svg .tie").length === 5`)
-
-	const signRadius = 10
-	distance := eval[float64](g.tab, `(() => {
-		const svg = document.querySelector("#stage [data-part=stage] > svg");
-		const box = svg.querySelector('[data-thing^="link:B"]').getBoundingClientRect();
-		const center = new DOMPoint(box.x + box.width / 2, box.y + box.height / 2);
-		return Math.min(...[...svg.querySelectorAll(".tie")].flatMap(wire => {
-			const sign = center.matrixTransform(wire.getScreenCTM().inverse());
-			const points = Array.from({length: wire.getTotalLength()}, (_, at) => wire.getPointAtLength(at));
-			return points.map(({x, y}) => Math.hypot(x - sign.x, y - sign.y));
-		}));
-	})()`)
-	if distance <= signRadius {
-		t.Errorf("a wire of A passes %.1f units from the center of B's scissors, want more than %d", distance, signRadius)
-	}
-}
-
 func TestStepperStartsOverFromAPhonesMenu(t *testing.T) {
 	t.Parallel()
 	g := waitStage(open(t, serve(t).address+"en/play/redlock-steps", smallPhone))

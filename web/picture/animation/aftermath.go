@@ -28,13 +28,13 @@ func (f *Frame) aftermath() {
 		id := string(c.ID)
 		b := f.boxes[id]
 		below := point{b.midX(), b.bottom() + hang}
-		places := []point{below, {below.x, below.y + pillHeight + 1}, {b.midX(), b.y - hang}}
+		above, lower := point{b.midX(), b.y - hang}, point{below.x, below.y + pillHeight + 1}
 
 		if wait := f.waited(c); wait >= longWait {
-			f.tag("waited", id, "amber", labels.Say("motion.waited", "time", words.Rounded(f.words, wait)), places...)
+			f.tag("waited", id, "amber", labels.Say("motion.waited", "time", words.Rounded(f.words, wait)), below, lower, above)
 		}
 		if cause := f.causeOfDamage(c); cause.Key != "" {
-			f.tag("cause", id, "amber", cause, places...)
+			f.tag("cause", id, "amber", cause, below, above, lower)
 		}
 	}
 }

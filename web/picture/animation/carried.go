@@ -52,10 +52,13 @@ func (f *Frame) carriedByHolder(c *trace.ClientState) {
 		return
 	}
 
+	if f.isReading(id) { // the read carries the token, and its reply the value
+		return
+	}
 	if hold != nil && hold.Fence > 0 {
 		token := labels.Say("scene.pod.token", "number", strconv.FormatInt(hold.Fence, 10))
 		f.hangBelow(c, token, "solid", f.ageOf(hold).grown(240))
-	} else if access != nil && f.hasReadResult(id, access) && !f.state.Driven() {
+	} else if access != nil && f.hasReadResult(access) && !f.state.Driven() {
 		f.hangBelow(c, labels.ReadResult(f.state.Resource(access.Resource), access.Value), "plain", 1)
 	}
 }
@@ -67,12 +70,16 @@ func (f *Frame) isWriting(id string) bool {
 	return slices.ContainsFunc(f.flights, isWrite) || slices.ContainsFunc(f.pending, isPendingWrite)
 }
 
-// hasReadResult reports whether the reply to a read has reached its client, and is no longer drawn.
-func (f *Frame) hasReadResult(id string, read *trace.Event) bool {
-	reading := slices.ContainsFunc(f.flights, func(x *pacing.Flight) bool {
+// isReading reports whether the frame shows a client's read, or the reply to it.
+func (f *Frame) isReading(id string) bool {
+	return slices.ContainsFunc(f.flights, func(x *pacing.Flight) bool {
 		return x.Owner == id && x.Purpose == trace.ToRead
 	})
-	return !reading && f.state.Resource(read.Resource) != nil && !f.replyPending(read.Msg)
+}
+
+// hasReadResult reports whether the reply to a read has reached its client.
+func (f *Frame) hasReadResult(read *trace.Event) bool {
+	return f.state.Resource(read.Resource) != nil && !f.replyPending(read.Msg)
 }
 
 // replyPending reports whether the state has an undelivered reply to a request. The reply to
@@ -138,7 +145,10 @@ func (f *Frame) hangBelow(c *trace.ClientState, text labels.Text, class string, 
 		return
 	}
 
-	words := f.shortest("strong", room-2*signRadius, text) // if it can, it leaves the corners to their signs
+	if f.tappable() && f.clientsAreClose() { // a short form leaves the corner to the scissors
+		room -= 2 * signRadius
+	}
+	words := f.shortest("strong", room, text)
 	at := f.freeSpot(pillWidth(words), pillHeight, point{b.midX(), b.bottom() + hang})
 	f.part("carried", id, f.who(id).Class)
 	f.place("", at, scale, 0, 1)

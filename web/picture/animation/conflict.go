@@ -1,6 +1,8 @@
 package animation
 
 import (
+	"slices"
+
 	"lockstep/sim/analysis/history"
 	"lockstep/sim/trace"
 	"lockstep/web/picture/labels"
@@ -135,14 +137,15 @@ func (f *Frame) joinHolders(left, right box, tone, text string, alpha float64) {
 	f.End()
 }
 
-// archBetween returns a line that hangs below two boxes. It goes over their tops if a gate, or the end of
-// the picture, leaves no room there.
+// archBetween returns a line that hangs below two boxes. It goes over their tops if a gate, a bounce or
+// the end of the picture leaves no room there.
 func (f *Frame) archBetween(left, right box) curve {
 	const inset, sag = 22, 42
 	from := point{left.right() - min(left.w/2, inset), left.bottom()}
 	to := point{right.x + min(right.w/2, inset), right.bottom()}
 	bend := float64(sag)
-	if f.gated || len(f.state.Resources) == 0 {
+	bounces := slices.ContainsFunc(f.state.Clients, func(c trace.ClientState) bool { return f.rejected(&c) != nil })
+	if f.gated || bounces || len(f.state.Resources) == 0 {
 		from.y, to.y = left.y, right.y
 		bend = -28
 	}

@@ -207,22 +207,38 @@ func (f *Frame) answer(c call, shown func(*pacing.Flight) bool) string {
 	return ""
 }
 
-// placePills chooses the text of each exchange's pill, and reserves its resting place.
+// placePills chooses the text of each exchange's pill, and reserves its resting place. Where the whole text has
+// no room, the pill names only the command. Where even that has none, the wires stay without a pill.
 func (f *Frame) placePills() {
 	for _, x := range f.news.exchanges {
 		if !f.hasPill(x) {
 			continue
 		}
 
-		x.text = f.fit("strong", f.width*2/3, f.pillText(x))
-		way := f.route(f.middleRequest(x))
-		width := pillWidth(x.text)
-		f.withoutReserving(func() {
-			f.reserveHalfway()
-			x.rest = f.freeSpot(width, pillHeight, way.at(.5), way.at(.35), way.at(.65))
-		})
-		f.reserve(centered(x.rest, width, pillHeight))
+		room := min(f.width/float64(len(f.news.exchanges))-pillWidth("")-2, f.width*2/3)
+		for _, text := range [...]string{f.fit("strong", room, f.pillText(x)), f.text(x.request())} {
+			if at, ok := f.restingPlace(x, pillWidth(text)); ok {
+				x.text = text
+				x.rest = at
+				f.reserve(centered(at, pillWidth(text), pillHeight))
+				break
+			}
+		}
 	}
+}
+
+// restingPlace returns the place for a pill of a width that is nearest to the middle of an exchange's
+// wires, and reports whether it is free and between their ends.
+func (f *Frame) restingPlace(x *exchange, width float64) (at point, ok bool) {
+	way := f.route(f.middleRequest(x))
+	f.withoutReserving(func() {
+		f.reserveHalfway()
+		at = f.freeSpot(width, pillHeight, way.at(.5), way.at(.35), way.at(.65))
+	})
+
+	free := !slices.ContainsFunc(f.reserved, centered(at, width, pillHeight).overlaps)
+	top, bottom := min(way[0].y, way[3].y), max(way[0].y, way[3].y)
+	return at, free && at.y > top-pillHeight && at.y < bottom+pillHeight
 }
 
 // reserveHalfway reserves the places of the messages that wait or are lost halfway, which are drawn later.
@@ -289,6 +305,7 @@ func (f *Frame) pillPlace(x *exchange) point {
 	if reply := request.Counterpart; reply != nil && reply.Flies() && !reply.Slow {
 		sinceTurn = f.after(reply.Start)
 	}
+	turn := f.swerve(centered(f.position(request), pillWidth(x.text), pillHeight), f.route(request).at(.5).x)
 	duration := min(returnTime, millis(request.Takes())/2)
-	return between(f.position(request), x.rest, ease(sinceTurn.over(duration)))
+	return between(turn, x.rest, ease(sinceTurn.over(duration)))
 }

@@ -146,25 +146,35 @@ func (f *Frame) crowns() {
 	}
 }
 
-// crown marks a primary. On a promotion, the crown hops over from the old primary.
+// hopTime is how long a crown takes from the old primary to the new one, in milliseconds.
+const hopTime = 1100
+
+// crownLeaves reports whether the crown is still on its way out of a node's header.
+func (f *Frame) crownLeaves(n *trace.NodeState) bool {
+	_, sincePromotion := f.latest(func(e *trace.Event) bool { return e.Kind == trace.Promote && e.From == string(n.ID) })
+	return sincePromotion < hopTime/2
+}
+
+// crown marks a primary. On a promotion, the crown hops over from the old primary, without its word.
 func (f *Frame) crown(n *trace.NodeState) {
 	const height = 21
 	b := f.boxes[string(n.ID)]
-	text := f.words.Say("scene.primary")
-	width := TextWidth("", text) + 32
-	if width+36 > b.w { // only the icon fits
-		text, width = "", 24
-	}
-
 	from := b
 	progress := 1.
 	promotes := func(e *trace.Event) bool { return e.Kind == trace.Promote && e.Node == n.ID }
 	if e, sincePromotion := f.latest(promotes); e != nil {
 		from = cmp.Or(f.boxes[e.From], b)
-		progress = ease(sincePromotion.over(1100))
+		progress = ease(sincePromotion.over(hopTime))
 	}
+
+	text := f.words.Say("scene.primary")
+	width := TextWidth("", text) + 32
+	if progress < 1 || width+36 > b.w {
+		text, width = "", 24
+	}
+
 	hop := 4 * progress * (1 - progress) // 1 halfway, and 0 at both ends
-	lift := min(44, b.y) * hop
+	lift := min(32, b.y) * hop
 	at := point{mix(from.right(), b.right(), progress) - width/2 - 5, b.y + 16 - lift}
 	if b.w < crownedNode {
 		at.y -= 20

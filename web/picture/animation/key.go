@@ -19,6 +19,9 @@ const anyKey = ""
 // roomyLine is the width of a key's line in a node of width roomyNode.
 const roomyLine = roomyNode - 24
 
+// padlockLine is the least width of a key's line that has room for both a padlock and a TTL.
+const padlockLine = 98
+
 // keyOf returns a node's key with that name, which may be anyKey, or nil.
 func (f *Frame) keyOf(n *trace.NodeState, name string) *trace.HeldKey {
 	switch {
@@ -112,6 +115,10 @@ func (f *Frame) storedKey(n *trace.NodeState, k *trace.HeldKey, isLock bool, lin
 		text := f.fit("strong", line.w, labels.Literal(f.amount(labels.PlainValue(k.Value))))
 		f.label("strong", line.x, y, text)
 		used = TextWidth("strong", text) + 6
+	case line.w >= roomyLine && line.w < padlockLine && f.opts.Technical:
+		f.badge(owner, line.x+9, y, draw.Small)
+		used = 24
+		used += f.keyName(k, line.x+used, y, line.w-used)
 	case line.w >= roomyLine:
 		f.icon("", labels.IconLocked, line.x+6, y, 1)
 		f.badge(owner, line.x+27, y, draw.Small)

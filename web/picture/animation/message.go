@@ -92,7 +92,7 @@ func (f *Frame) position(x *pacing.Flight) point {
 	u := f.progress(x)
 	at := f.route(x).at(u)
 	upper, lower := f.boxes[x.From], f.boxes[x.To]
-	if upper.y == lower.y {
+	if upper.y == lower.y && !f.isSentinel(x.From) {
 		return at
 	}
 	if upper.y > lower.y {
@@ -105,7 +105,9 @@ func (f *Frame) position(x *pacing.Flight) point {
 		at.y += (slot.y - lower.y) * ease(clamp(3*u-2))
 		return at
 	}
-	at.y = min(at.y, lower.y-hang)
+	if upper.y < lower.y {
+		at.y = min(at.y, lower.y-hang)
+	}
 	return at
 }
 
@@ -190,6 +192,9 @@ func (f *Frame) message(x *pacing.Flight) {
 	p := f.poseOf(x, onRoute)
 	if p.alpha <= 0 {
 		return
+	}
+	if !x.Slow && x.Purpose != trace.ToReplicate && f.boxes[x.From].y != f.boxes[x.To].y {
+		p.at = f.swerve(f.extent(x).moved(p.at), f.route(x).at(.5).x)
 	}
 	at, rests := f.avoidLabels(x, p.at)
 	if f.places != nil {
@@ -309,8 +314,9 @@ func (f *Frame) iconOnly(x *pacing.Flight) bool {
 	switch x.Purpose {
 	case trace.ToAcquire, trace.ToRelease, trace.ToExtend:
 		return x.Fan || f.voter(x) != nil || len(f.state.Clients) > 4
-	case trace.ToVote:
-		return x.IsReply
+	case trace.ToVote: // the requests leave from one point, so only the one in front has words
+		inFront := func(other *pacing.Flight) bool { return other.From == x.From && other.T == x.T && other.Seq > x.Seq }
+		return x.IsReply || slices.ContainsFunc(f.flights, inFront)
 	}
 	return false
 }
@@ -345,12 +351,14 @@ func (f *Frame) messageIcon(x *pacing.Flight) {
 	switch {
 	case x.IsReply && x.OK:
 		icon = labels.IconCheck
-	case isRefusal(x), x.Purpose == trace.ToVote:
+	case isRefusal(x), x.IsReply && x.Purpose == trace.ToVote:
 		class, icon = "plain", labels.IconCross
 	case x.IsReply: // an answer such as that to GET is neither a yes nor a no
 		class, icon, radius = "plain", "", 6
 	case x.Purpose == trace.ToRelease:
 		icon = labels.IconUnlocked
+	case x.Purpose == trace.ToVote:
+		icon = labels.IconUnknown
 	case x.Purpose == trace.ToExtend:
 		icon = labels.IconPulse
 	}

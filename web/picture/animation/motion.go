@@ -22,6 +22,7 @@
 package animation
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -158,6 +159,7 @@ func (f *Frame) Draw() {
 // annotations draws the pills and signs around the boxes. Most of them move aside for what has been
 // drawn already, so the earlier ones get the better places.
 func (f *Frame) annotations(sides []side) {
+	first := len(f.reserved)
 	f.twoHolders()
 	for i := range f.state.Clients {
 		f.carried(&f.state.Clients[i])
@@ -168,9 +170,10 @@ func (f *Frame) annotations(sides []side) {
 	}
 	f.reports()
 	f.bounces()
-	f.faultSigns(sides)
-	f.placePills()
 	f.causes()
+	f.faultSigns(sides)
+	f.floating = slices.Clone(f.reserved[first:])
+	f.placePills()
 }
 
 // age is the wall time since something appeared, in milliseconds.

@@ -118,25 +118,33 @@ func (f *Frame) isNews(request *pacing.Flight) bool {
 }
 
 // isTold reports whether a request replaces the exchange before it, outside the stepper. A new holder's
-// read and token do not, because the caption is still about its lock.
+// read and token do not, because the caption is still about its lock. Nor does a watchdog's renewal that
+// coincides with a refusal.
 func (f *Frame) isTold(request *pacing.Flight) bool {
+	beat := f.lastBeat()
+	own := beat.Who == request.From
 	toResource := f.state.Resource(request.To) != nil
 	switch {
 	case toResource && request.Purpose == trace.ToRead:
-		return f.lastBeatIs(keyevents.Skipped, request.From)
+		return own && beat.Kind == keyevents.Skipped
 	case toResource && request.Purpose == trace.ToNumber:
 		return false
-	case request.Purpose == trace.ToRelease && f.lastBeatIs(keyevents.Released, request.From):
+	case request.Purpose == trace.ToRelease && own && beat.Kind == keyevents.Released:
 		return true
+	case request.Purpose == trace.ToExtend && beat.Kind == keyevents.Refused:
+		return request.Flies() && request.T.Sub(f.past()[beat.Event].T) > sameMoment
 	}
 	return request.Flies()
 }
 
-// lastBeatIs reports whether the last beat that has happened is of a kind, and about a client.
-func (f *Frame) lastBeatIs(kind keyevents.Kind, who string) bool {
+// lastBeat returns the last beat whose event has happened, or the zero value.
+func (f *Frame) lastBeat() keyevents.Beat {
 	beats := f.opts.Moment.Script.Captions
 	next := sort.Search(len(beats), func(i int) bool { return beats[i].Event >= f.opts.Moment.Happened })
-	return next > 0 && beats[next-1].Kind == kind && beats[next-1].Who == who
+	if next == 0 {
+		return keyevents.Beat{}
+	}
+	return beats[next-1].Beat
 }
 
 // add puts a request into its client's exchange, if it belongs to the news. over says that the client

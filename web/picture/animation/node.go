@@ -171,7 +171,7 @@ func (f *Frame) roleNote(n *trace.NodeState) labels.Text {
 		return labels.Text{}
 	case n.Role == trace.RoleReplica:
 		return labels.Say("scene.replica")
-	case belief.Replaced(f.state, n):
+	case belief.Replaced(f.state, n) && !f.crownLeaves(n):
 		return labels.FormerRole(n)
 	}
 	return labels.Text{}
@@ -243,6 +243,13 @@ func (f *Frame) nodeFault(n *trace.NodeState) {
 	}
 
 	b := f.boxes[string(n.ID)]
+	if clock := f.read.ClockFault(n.Clock); f.hasTTLLine(b) && f.fits("strong", b.w-16, clock) && clock.Key != "" {
+		f.part("fault", string(n.ID), "node-fault warning")
+		f.floatText("toned strong", f.fit("strong", b.w-16, clock), point{b.midX() - 6, b.y - 9})
+		f.End()
+		return
+	}
+
 	room := b.w + 60
 	fault := f.read.NodeFault(n)
 	alsoFaulty := func(j int) bool {

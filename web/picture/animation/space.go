@@ -10,6 +10,7 @@ import (
 type space struct {
 	reserved []box   // in the picture's coordinates
 	origins  []point // of the open groups
+	floating []box   // those of reserved that lie between the boxes, which messages pass on their side
 }
 
 const (
@@ -95,6 +96,24 @@ func (f *Frame) freeSpot(w, h float64, wanted ...point) (best point) {
 		}
 	}
 	return best
+}
+
+// swerve moves something that flies sideways, so that it passes the floating labels on the side of its
+// lane, an x. The move grows as it comes near a label, so that it does not jump.
+func (f *Frame) swerve(b box, lane float64) point {
+	const lookAhead = 14
+	var shift float64
+	for _, o := range f.floating {
+		nearness := clamp(1 - max(o.y-b.bottom(), b.y-o.bottom())/lookAhead)
+		needed := max(o.right()-b.x, 0)
+		if lane < o.midX() {
+			needed = min(o.x-b.right(), 0)
+		}
+		if math.Abs(needed*nearness) > math.Abs(shift) {
+			shift = needed * nearness
+		}
+	}
+	return point{b.midX() + shift, b.midY()}
 }
 
 // float draws a pill at the free place that is nearest to one of some points.

@@ -39,7 +39,11 @@ func (f *Frame) wireAcross(from, to string, left, right box) curve {
 		return curve{{start, y}, {start + 4, y + sag}, {end - 4, y + sag}, {end, y}}
 	}
 
-	const sag = 46
+	sag := 46.
+	if f.isSentinel(from) && len(f.nodes) > 0 { // its messages stay above the nodes
+		gap := f.boxes[string(f.state.Nodes[f.nodes[0]].ID)].y - y
+		sag = min(sag, gap)
+	}
 	start, end := left.midX(), right.midX()
 	return curve{{start, y}, {start + 16, y + sag}, {end - 16, y + sag}, {end, y}}
 }

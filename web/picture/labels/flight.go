@@ -1,6 +1,7 @@
 package labels
 
 import (
+	"slices"
 	"strings"
 
 	"lockstep/sim/redis/resp"
@@ -19,7 +20,7 @@ func (v *Reader) Flight(f *pacing.Flight, technical bool) Text {
 }
 
 // Answer returns a reply as it follows its request in one pill. It can be shorter than the reply alone,
-// because the request says what it is about.
+// because the request says what it is about. A reply that is too long to show whole has no text.
 func (v *Reader) Answer(reply *pacing.Flight, technical bool) Text {
 	name := MessageName(&trace.Message{Name: reply.Msg, Purpose: reply.Purpose, Reply: reply.Reply, OK: reply.OK})
 	changesLock := reply.Purpose == trace.ToRelease || reply.Purpose == trace.ToExtend
@@ -33,7 +34,12 @@ func (v *Reader) Answer(reply *pacing.Flight, technical bool) Text {
 	case changesLock, reply.Purpose == trace.ToNumber:
 		return bareReply(name)
 	}
-	return v.Flight(reply, technical)
+
+	text := v.Flight(reply, technical)
+	if slices.ContainsFunc(text.Args, func(arg string) bool { return strings.HasSuffix(arg, "…") }) {
+		return Literal("")
+	}
+	return text
 }
 
 // request labels a request by its purpose if there is a phrase for that, and otherwise by its command.

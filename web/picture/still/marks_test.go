@@ -42,6 +42,7 @@ type mark struct {
 	kind       markKind
 	text, part string
 	within     bounds // its card, or the picture
+	faint      bool   // it is at least half transparent
 }
 
 func (m mark) String() string {
@@ -63,6 +64,7 @@ type element struct {
 	within        bounds
 	part          string
 	chart, hidden bool
+	faint         bool
 }
 
 func (e element) is(classes ...string) bool {
@@ -92,11 +94,12 @@ func (e element) child(t *testing.T, start xml.StartElement) element {
 	}
 	e.chart = e.chart || e.is("chart")
 	e.hidden = e.hidden || e.is("tap-highlight", "for-mouse") || e.attrs["opacity"] == "0"
+	e.faint = e.faint || (e.attrs["opacity"] != "" && e.number(t, "opacity") <= .5)
 	return e
 }
 
 func (e element) mark(kind markKind, x, y, w, h float64) mark {
-	return mark{bounds: bounds{e.x + x*e.scale, e.y + y*e.scale, w * e.scale, h * e.scale}, kind: kind, part: e.part, within: e.within}
+	return mark{bounds: bounds{e.x + x*e.scale, e.y + y*e.scale, w * e.scale, h * e.scale}, kind: kind, part: e.part, within: e.within, faint: e.faint}
 }
 
 func (e element) rect(t *testing.T) mark {
