@@ -9,6 +9,9 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/sim/run"
+	"lockstep/web/playground/runtree"
 )
 
 var correctLock = strings.Replace(racyLock, racyRelease, safeRelease, 1)
@@ -66,6 +69,51 @@ func TestEditorKeepsItsCodeOutOfTheAddress(t *testing.T) {
 	reader := editorPage{open(t, f.address+"en/code"+p.sharedFragment(), laptop)}
 	reader.expectHiddenRun("opening the link", failing)
 	reader.waitText(".program-source", "hunter2")
+}
+
+func TestEditorSharesTheCodeOnScreen(t *testing.T) {
+	t.Parallel()
+	f := serve(t)
+	p := editorPage{open(t, f.address+"en/code", laptop)}
+	p.waitEditorReady()
+	p.run(correctLock + "\nconsole.log('redis://:hunter2@cache.example.org');")
+	p.waitText("#program-output", "hunter2")
+
+	p.write("let = = 1;")
+	p.activate("#stage [data-do=share]")
+	p.waitText("#program-problem", "1")
+	if p.exists("dialog.share[open]") {
+		t.Fatal("Share offers a link, although the code on screen cannot run")
+	}
+
+	edited := correctLock + "\nconsole.log('no password');"
+	p.write(edited)
+	tree, _, err := runtree.Parse(strings.TrimPrefix(p.sharedFragment(), "#"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, branch := range tree.Branches() {
+		if r, err := run.Parse(branch.Link); err != nil || r.Program() != edited {
+			t.Errorf("a branch of the link does not have the code on screen: %s (%v)", branch.Link, err)
+		}
+	}
+}
+
+func TestEditorCarriesItsRunToANewTab(t *testing.T) {
+	t.Parallel()
+	f := serve(t)
+	author := editorPage{open(t, f.address+"en/code", laptop)}
+	author.waitEditorReady()
+	author.write(correctLock + "\nconsole.log('shared');")
+	fragment := author.sharedFragment()
+
+	reader := editorPage{open(t, f.address+"en/code"+fragment, laptop)}
+	reader.waitText("#program-output", "shared")
+	href := eval[string](reader.tab, `(link => (link.dispatchEvent(new Event("contextmenu")), link.href))(document.querySelector(".langs a[lang=ms]"))`)
+	if strings.Contains(href, "#") {
+		t.Errorf("the link to Malay is %.60s, want no fragment", href)
+	}
+	editorPage{reader.openSibling(href)}.expectHiddenRun("opening a new tab", reader.shownRun())
 }
 
 func TestEditorReloadsTheCodeOfItsRun(t *testing.T) {

@@ -28,6 +28,8 @@ export const blockKey = (block, record) => `lockstep.lesson.${block.replace("/",
 export const codeKey = (kind, editor) => `lockstep.${kind}.${editor}`;
 export const proofKey = (/** @type {string} */ task) => `lockstep.class.proof.${task}`;
 export const outlineKey = (/** @type {string} */ slug) => `lockstep.outline.${slug}`;
+/** The editor's address in another language, with its fragment, while that page is opening. */
+export const languageSwitchKey = "lockstep-language-switch";
 
 // ---- Keys in sessionStorage ----
 
@@ -39,8 +41,6 @@ export const seriesFocusKey = "lockstep-series-focus";
 export const watchPositionKey = "lockstep-watch";
 /** Written by static/boot/20-keep.js. */
 export const leftAddressKey = "lockstep-left";
-/** The editor's address in another language, with its fragment, while that page is opening. */
-export const languageSwitchKey = "lockstep-language-switch";
 /** The version of a draft that this tab's editor shows. */
 export const shownVersionKey = (/** @type {string} */ draft) => `lockstep-shown-${draft}`;
 /** The fragment that holds the work on an empty cluster. */

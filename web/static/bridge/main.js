@@ -5,8 +5,7 @@
 //   viewer to script   lockstepViewer.on(name, listener)            see Events
 //                      attributes of a figure                       see lib/figure.js
 //   browser services   the object lockstep                          see Host
-import { fullAddress, inEditor, setAddress } from "../../lib/address.js";
-import { languageSwitchKey, readSession, writeSession } from "../../lib/saved.js";
+import { fullAddress, inEditor, setAddress, takeCarriedRun } from "../../lib/address.js";
 
 /**
  * The messages that the viewer accepts, with their arguments. Times are simulated
@@ -165,9 +164,9 @@ const viewer = {
 
 /** Gives the editor's history entry the run of a link, or the one from the page in another language. */
 function adoptEditorRun() {
-  const carried = readSession(languageSwitchKey);
-  writeSession(languageSwitchKey, null);
-  setAddress(carried?.startsWith(`${location.href}#`) ? carried : fullAddress());
+  const address = fullAddress();
+  address.hash = takeCarriedRun() || address.hash;
+  setAddress(address);
 }
 
 if (inEditor()) {

@@ -1,6 +1,6 @@
 // The code page. It sends the program to the server and opens the resulting run on the stage.
 // This file connects the page's controls to workbench.js, and starts the page.
-import { byId } from "../../lib/dom.js";
+import { byId, find } from "../../lib/dom.js";
 import { onEvent } from "../../lib/events.js";
 import { stateOf, watchState } from "../../lib/figure.js";
 import { starter } from "./code.js";
@@ -17,6 +17,7 @@ import {
   revealPictureBelow,
   run,
   runToSearch,
+  shareCurrentCode,
 } from "./workbench.js";
 
 const stage = byId("stage");
@@ -57,6 +58,7 @@ function connectStageAndAsk() {
   onEvent(stage, "lockstep-search", (search) => {
     search.run = runToSearch();
   });
+  find("[data-do=share]", stage)?.addEventListener("click", shareCurrentCode);
   onEvent(stage, "lockstep-found", revealPictureBelow);
   onEvent(byId("program"), "lockstep-code", (task) => Object.assign(task, describeCode()));
   watchState(stage, ["shown", "running"], followStage);

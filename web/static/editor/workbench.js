@@ -13,7 +13,7 @@ import { markBusy, post } from "./request.js";
 /** @import { ProgramRequest } from "./request.js" */
 
 /** @typedef {Code & {link?: string}} ShownRun */
-/** @typedef {{link: string, code: Code, plays: boolean}} OpeningRun */
+/** @typedef {{link: string, code: Code, plays: boolean, shares?: boolean}} OpeningRun */
 
 /**
  * @typedef {object} State
@@ -305,6 +305,21 @@ export async function runToSearch() {
   return state.results.run?.link;
 }
 
+/**
+ * Share links to the run in the picture. If that has other code than the editor, such as a password
+ * that has since been deleted, the dialog waits for a run of the code on screen.
+ * @param {Event} click On the Share button, before the viewer hears of it.
+ */
+export async function shareCurrentCode(click) {
+  if (isCurrent(state.shown)) return;
+  click.stopPropagation();
+  await run(false);
+
+  if (state.opening && isCurrent(state.opening.code)) state.opening.shares = true;
+  else if (isCurrent(state.shown)) sendCommand(stage, "share");
+  else reveal(problemId);
+}
+
 // ---- The picture ----
 
 /** Hides the picture that the page was served with, whose result is not about the learner's code. */
@@ -359,6 +374,7 @@ export function followStage() {
     state.opening = undefined;
     state.shown = { link, source: opened.code.source, driver: opened.code.driver };
     if (opened.plays) setPlaying(true);
+    if (opened.shares) sendCommand(stage, "share");
   } else if (isNewRun) {
     state.shown = { ...previous, link };
   }
