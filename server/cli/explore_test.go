@@ -33,11 +33,17 @@ func TestExploreBlamesItsFaultsOnlyIfItInjectedOne(t *testing.T) {
 }
 `
 	const atomic = "export const acquire = (redis, key, token) => redis.set(key, token, 'PX', 5000, 'NX');\n"
-	const excuse = "This search tries faults that the lock check does not"
+	const excuse = "decide whether your program must tolerate these faults"
 
 	out := expectOutput(t, []string{"explore", programFile(t, race+release)}, exitFailed, "No extra fault is needed")
 	if strings.Contains(out, excuse) {
 		t.Errorf("got %q for a failure without a fault:\n%s", excuse, out)
 	}
 	expectOutput(t, []string{"explore", programFile(t, atomic+release), "--goal", "violated(foreign-release)"}, exitFailed, excuse)
+}
+
+func TestExploreNamesTheLineOfAPlainDEL(t *testing.T) {
+	const lock = `export const acquire = (redis, key, token) => redis.set(key, token, 'PX', 5000, 'NX');
+export const release = (redis, key) => redis.del(key);`
+	expectOutput(t, []string{"explore", programFile(t, lock)}, exitFailed, "lock with DEL at line 2.")
 }

@@ -74,7 +74,8 @@ func explainEffect(c phrase.Catalog, r *Result) []string {
 		return []string{narrate.Rule(c, violation), explainCommandLine(c, r.Events[:i+1]), claim}
 	}
 	v := verdict.Judge(c, causality.Pointers(r.Events))
-	return []string{v.Headline, v.Why, explainAcquireLine(c, r.Events[:v.Seq+1]), cmp.Or(v.Promise, claim)}
+	acquired := explainAcquireLine(c, r.Events[:v.Seq+1])
+	return []string{v.Headline, v.Why, acquired, explainReleaseLine(c, r.Events), cmp.Or(v.Promise, claim)}
 }
 
 // explainProgramClaim says how a program's failure relates to the lock check. It returns "" for a

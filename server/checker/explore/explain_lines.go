@@ -27,6 +27,23 @@ func explainCommandLine(c phrase.Catalog, events []trace.Event) string {
 	return c.Say("explore.line.command", "who", sent.From, "command", resp.Name(sent.Cmd), "line", sourceLine(sent))
 }
 
+// explainReleaseLine names the first line at which a program deleted another client's lock.
+func explainReleaseLine(c phrase.Catalog, events []trace.Event) string {
+	i := slices.IndexFunc(events, func(e trace.Event) bool {
+		return e.Kind == trace.Violation && e.Rule == trace.RuleForeignRelease && isProgram(events[0].Clients, e.Who)
+	})
+	if i < 0 {
+		return ""
+	}
+	release := &events[i]
+	sent := latestSend(events[:i], release.Msg)
+	if sent == nil || sent.Line == 0 {
+		return ""
+	}
+	return c.Say("explore.line.release",
+		"who", release.Who, "owner", release.With, "command", resp.Name(sent.Cmd), "line", sourceLine(sent))
+}
+
 // explainAcquireLine names the line at which a program acquired the lock involved in the
 // violation at the last event. If two clients overlap, it describes the earlier one, unless
 // either entered the critical section without a lock.
