@@ -1,8 +1,11 @@
 package jsruntime
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
+
+	"github.com/grafana/sobek"
 
 	"lockstep/sim/trace"
 )
@@ -58,4 +61,37 @@ func (p *process) nodeRedisVersion() string {
 		}
 	}
 	return "5"
+}
+
+// versionedClients lists the client packages with several versions, by how the names of their files start.
+var versionedClients = []struct{ name, files string }{
+	{"redis", "lib/redis"},
+	{"@redis/client", "lib/redis"},
+	{"ioredis", "lib/ioredis"},
+}
+
+// assumedVersionHint returns the words to append to a TypeError from inside a Redis client whose version
+// was assumed, or "". The client's other versions may accept the same call.
+func (p *process) assumedVersionHint(thrown sobek.Value) string {
+	object, ok := thrown.(*sobek.Object)
+	if !ok || object.ClassName() != "Error" || object.Get("stack") == nil {
+		return ""
+	}
+	stack := object.Get("stack").String()
+	innermost := frameText.FindStringSubmatch(stack)
+	if innermost == nil || !strings.HasPrefix(stack, "TypeError") {
+		return ""
+	}
+
+	for _, c := range versionedClients {
+		client, _ := p.code.project.Client(c.name)
+		imported := p.views[viewKey{c.name, false}] != nil || p.views[viewKey{c.name, true}] != nil
+		if imported && client.Assumed && strings.HasPrefix(innermost[1], c.files) {
+			next := client
+			next.Major++
+			return fmt.Sprintf("; Lockstep assumed %s. To choose another version, pass --client %s or import %q",
+				client.Title(), next, next)
+		}
+	}
+	return ""
 }

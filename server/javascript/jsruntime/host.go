@@ -99,6 +99,7 @@ func (p *process) hostModule() *sobek.Object {
 
 		// Redis clients and their connections.
 		{"client", p.clientNamed},
+		{"assumedVersionHint", p.assumedVersionHint},
 		{"resolve", p.resolve},
 		{"slots", p.slots},
 		{"dial", p.dial},

@@ -46,6 +46,8 @@ export interface SocketHandler {
 }
 /** Finds a Redis client by any of its names. module is NAME@MAJOR, and style is a bundle.Style. */
 export function client(name: string): { module: string; style: string } | null;
+/** Returns the words to append to an error from inside a client whose version was assumed, or "". */
+export function assumedVersionHint(error: unknown): string;
 export function resolve(host: string, port: number, sentinel: boolean): string;
 /** The hash slot of each key of a command. */
 export function slots(args: string[]): number[];

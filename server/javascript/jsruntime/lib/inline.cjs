@@ -48,7 +48,7 @@ const OPERATORS = {
  */
 
 /** @param {any} error */
-const messageOf = (error) => (stateOf(error) ? `${stateOf(error)?.name} was thrown` : String(error).slice(0, 200) || "an error");
+const messageOf = (error) => (stateOf(error) ? `${stateOf(error)?.name} was thrown` : String(error).slice(0, 200) + host.assumedVersionHint(error) || "an error");
 
 /** Replaces stand-ins with text, also inside a list or a plain object. @param {any} value @returns {any} */
 function asText(value, depth = 2) {

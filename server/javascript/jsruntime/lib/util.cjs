@@ -1,3 +1,5 @@
+const host = require("./host");
+
 const MAX_DEPTH = 2;
 const MAX_ITEMS = 100;
 
@@ -6,7 +8,8 @@ function show(value, depth) {
   if (typeof value === "string") return `'${value}'`;
   if (typeof value === "bigint") return `${value}n`;
   if (typeof value === "function") return `[Function: ${value.name || "(anonymous)"}]`;
-  if (value === null || typeof value !== "object" || value instanceof Error || value instanceof RegExp) return String(value);
+  if (value instanceof Error) return String(value) + host.assumedVersionHint(value);
+  if (value === null || typeof value !== "object" || value instanceof RegExp) return String(value);
   if (value instanceof Date) return value.toJSON();
   if (depth > MAX_DEPTH) return Array.isArray(value) ? "[Array]" : "[Object]";
 
