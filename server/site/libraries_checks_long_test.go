@@ -65,6 +65,12 @@ func TestLibraryChecks(t *testing.T) {
 			if r, err := run.Parse(strings.TrimPrefix(link, `href="run/`)); err != nil || r.WholeProgram() != libraryEditor(id).Source {
 				t.Errorf("%s: the replay is not of its program: %v", id, err)
 			}
+			replay := get(s, "/en/run/"+strings.TrimPrefix(link, `href="run/`)).Body.String()
+			for _, want := range []string{"<h1>" + libraryEditor(id).Title + ": ", "/libraries#check-" + id + `"`} {
+				if !strings.Contains(replay, want) {
+					t.Errorf("%s: the replay's page lacks %q", id, want)
+				}
+			}
 		}
 		if article == "" || !slices.Equal(got, want) {
 			t.Errorf("%s: findings %q, want %q\n%s", id, got, want, log)

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"lockstep/server/checker/exploreapi"
+	"lockstep/server/checker/librarycheck"
 	"lockstep/server/course/lesson"
 	"lockstep/server/course/matrixtext"
 	"lockstep/server/course/pitfalls"
@@ -63,6 +64,7 @@ type runView struct {
 	Outcome        *badge         // nil if no badge is shown
 	Cell           []string       // for a matrix cell or a pitfall: the reason, then the notes
 	Habit          *anchor        // for a pitfall: its section on the libraries page
+	LibraryID      string         // set if the run plays the program of a checked library
 	Findings       []shownFinding // set if the run is the replay of a lock check
 	Explanation    runExplanation
 	Figure         template.HTML
@@ -179,6 +181,9 @@ func (x *runView) showFindings(findings []shownFinding, events []trace.Event) {
 // title names a run after its scenario. A scenario's title describes its own lock, so a run in which
 // a program replaces that lock has another.
 func (rp *runPages) title(lang string, r *run.Run) string {
+	if l, ok := libraryOf(r); ok {
+		return strings.TrimSpace(l.Package+" "+l.Version()) + ": " + l.API
+	}
 	if r.Program() != "" {
 		return rp.phrases[lang].Say("site.run.program")
 	}
@@ -189,6 +194,17 @@ func (rp *runPages) title(lang string, r *run.Run) string {
 	return definition.Title(lang)
 }
 
+// libraryOf returns the library whose program on the libraries page a run plays.
+func libraryOf(r *run.Run) (librarycheck.Library, bool) {
+	program := r.WholeProgram()
+	for _, l := range librarycheck.Libraries {
+		if program != "" && l.Program() == program {
+			return l, true
+		}
+	}
+	return librarycheck.Library{}, false
+}
+
 func (rp *runPages) view(v *View, shown *lesson.Scene, events []trace.Event) (*runView, error) {
 	r := &shown.Run
 	v.Phrases = words.ForRun(v.Phrases, &events[0]) // for every text of the page
@@ -197,6 +213,9 @@ func (rp *runPages) view(v *View, shown *lesson.Scene, events []trace.Event) (*r
 		Scenario: r.Scenario,
 		Changes:  runChanges(v.Phrases, r),
 		Habit:    pitfallLink(v.Phrases, rp.pitfalls, r),
+	}
+	if l, ok := libraryOf(r); ok {
+		x.LibraryID = l.ID
 	}
 	x.Place = runtree.New(r).Fragment(runtree.View{Happened: -1, Compared: -1})
 	x.Notice = UpgradeNotice(rp.library, v.Phrases, r)
