@@ -15,6 +15,7 @@ note.env: "The program read unset environment variables: {subject}. In Lockstep,
 note.connect: "This client is never connected. node-redis 3 connected by itself and took callbacks. This run uses a later version, which needs await client.connect() and returns promises."
 note.unset: "The program read the environment variable {subject}, which is not set."
 note.replaced: "A stand-in replaces all or part of {subject} ({call})."
+note.replaced.missing: "A stand-in replaces all or part of {subject}."
 note.skipped: "The call of {subject} does nothing, because its code is not part of the program."
 note.default: "The value of {subject} is unknown, so Lockstep assumes {call}."
 note.see: "The note on line {line} may explain this."

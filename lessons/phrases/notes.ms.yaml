@@ -15,6 +15,7 @@ note.env: "Program membaca pemboleh ubah persekitaran yang tidak ditetapkan: {su
 note.connect: "Klien ini tidak pernah disambungkan. node-redis 3 bersambung sendiri dan menerima callback. Larian ini menggunakan versi yang lebih baharu, yang memerlukan await client.connect() dan memulangkan promise."
 note.unset: "Program membaca pemboleh ubah persekitaran {subject}, yang tidak ditetapkan."
 note.replaced: "Pengganti digunakan untuk semua atau sebahagian daripada {subject} ({call})."
+note.replaced.missing: "Pengganti digunakan untuk semua atau sebahagian daripada {subject}."
 note.skipped: "Panggilan {subject} tidak melakukan apa-apa kerana kodnya tiada dalam program."
 note.default: "Nilai {subject} tidak diketahui, jadi Lockstep menganggapnya {call}."
 note.see: "Nota pada baris {line} mungkin menjelaskan puncanya."

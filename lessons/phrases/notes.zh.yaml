@@ -15,6 +15,7 @@ note.env: "程序读取了未设置的环境变量：{subject}。在 Lockstep �
 note.connect: "这个客户端从未建立连接。node-redis 3 会自动连接并使用回调；本次运行使用的是更新的版本，需要先 await client.connect()，命令返回 Promise。"
 note.unset: "程序读取了未设置的环境变量 {subject}。"
 note.replaced: "{subject} 的全部或部分内容使用了替代实现（{call}）。"
+note.replaced.missing: "{subject} 的全部或部分内容使用了替代实现。"
 note.skipped: "{subject} 的代码不在程序中，因此这次调用没有任何效果。"
 note.default: "{subject} 的值未知，Lockstep 假定它是 {call}。"
 note.see: "原因可能见第 {line} 行的提示。"
