@@ -45,5 +45,5 @@ func TestExploreBlamesItsFaultsOnlyIfItInjectedOne(t *testing.T) {
 func TestExploreNamesTheLineOfAPlainDEL(t *testing.T) {
 	const lock = `export const acquire = (redis, key, token) => redis.set(key, token, 'PX', 5000, 'NX');
 export const release = (redis, key) => redis.del(key);`
-	expectOutput(t, []string{"explore", programFile(t, lock)}, exitFailed, "lock with DEL at line 2.")
+	expectOutput(t, []string{"explore", programFile(t, lock), "--world", "first-lock"}, exitFailed, "lock with DEL at line 2.")
 }

@@ -3,7 +3,7 @@ const host = require("./host");
 /** Node prints an error's stack. This prints its line in the program. @param {unknown} value */
 function withLine(value) {
   const line = value instanceof Error && /program\.js:(\d+)/.exec(String(value.stack))?.[1];
-  return line ? `${value} (line ${line})` : value;
+  return line ? `${value}${host.assumedVersionHint(value)} (line ${line})` : value;
 }
 
 /** Most messages are one string, which needs no util module. @param {unknown[]} args */
