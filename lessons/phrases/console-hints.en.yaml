@@ -12,6 +12,7 @@ viewer.try.refused: "The rival was refused. Wait for the TTL, or release with th
 viewer.try.free: "The lock is free again. Acquire it, or choose Sentinel above to lose a lock in a failover."
 viewer.try.forever: "This key has no TTL. If its holder crashed, the others would wait forever."
 viewer.try.two.restart: "Two clients were granted one lock. A node that loses its keys must stay down for one TTL."
+viewer.try.same-value: "The lock was granted twice, both times with the value “{client}”. Each client needs its own value."
 
 viewer.try.cut: "Lose a lock in a failover. First cut replication: press the line between the nodes."
 viewer.try.acquire.cut: "The replica gets no more writes. Acquire the lock on the primary, as client {client}."

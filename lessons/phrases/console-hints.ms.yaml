@@ -12,6 +12,7 @@ viewer.try.refused: "Pesaing ditolak. Tunggu TTL habis, atau lepaskan kunci deng
 viewer.try.free: "Kunci sudah bebas. Perolehnya, atau pilih Sentinel di atas untuk melihat kunci hilang semasa failover."
 viewer.try.forever: "Key ini tiada TTL. Jika pemegangnya ranap, klien lain akan menunggu selama-lamanya."
 viewer.try.two.restart: "Dua klien mendapat kunci yang sama. Nod yang kehilangan key mesti menunggu satu TTL sebelum kembali."
+viewer.try.same-value: "Kunci ini diberikan dua kali dengan nilai yang sama, “{client}”. Setiap klien memerlukan nilainya sendiri."
 
 viewer.try.cut: "Hilangkan kunci semasa failover. Mula-mula putuskan replikasi: tekan garisan di antara nod."
 viewer.try.acquire.cut: "Replika tidak lagi menerima penulisan. Peroleh kunci pada induk, sebagai klien {client}."

@@ -12,6 +12,7 @@ viewer.try.refused: "竞争者被拒绝了。可以等锁过期，或用校验�
 viewer.try.free: "锁又空闲了。可以再次加锁，或选择上方的“哨兵”，看锁如何在故障转移中丢失。"
 viewer.try.forever: "这个键没有过期时间。持有者一旦崩溃，其他客户端就会一直等下去。"
 viewer.try.two.restart: "两个客户端拿到了同一把锁。丢失数据的节点必须等满一个 TTL 再上线。"
+viewer.try.same-value: "这把锁被授予了两次，两次的值都是“{client}”。每个客户端都要用自己独有的值。"
 
 viewer.try.cut: "让锁在故障转移中丢失。先断开主从复制：点节点之间的连线。"
 viewer.try.acquire.cut: "从节点收不到新的写入了。以客户端 {client} 的身份在主节点上加锁。"

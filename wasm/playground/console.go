@@ -74,7 +74,7 @@ func (c *console) promptTargets() map[string]string {
 		targets["all"] = tap.EveryNode
 		targets[promptName(c.phrases, tap.EveryNode)] = tap.EveryNode
 	}
-	for _, node := range l.redisNodes() {
+	for _, node := range slices.Concat(l.redisNodes(), l.sentinels()) {
 		targets[node] = node
 	}
 	return targets
@@ -97,7 +97,7 @@ func (c *console) submit(node, text string) {
 		return
 	}
 	if len(p.Unknown) > 0 {
-		c.ask(p.Unknown, node, text)
+		c.ask(p, node, text)
 		return
 	}
 
@@ -117,7 +117,7 @@ func (c *console) submit(node, text string) {
 func (c *console) enqueue(p paste.Paste, selected string) {
 	var commands []typedCommand
 	for _, command := range p.Commands {
-		commands = append(commands, typedCommand{Command: command, selected: selected})
+		commands = append(commands, typedCommand{Command: command, selected: selected, notes: pasteNotes{printed: command.Printed}})
 	}
 	c.annotate(commands, p.Omissions)
 	c.noteReturned(commands)
@@ -212,8 +212,7 @@ func (c *console) sendQueued() {
 		c.queue = slices.Concat(c.withConnection(c.queue[0]), c.queue[1:])
 		next := c.queue[0]
 		if next.IsLocal() {
-			c.runLocally(next.Command)
-			c.passOnNotes()
+			c.passOnNotes(c.runLocally(next.Command))
 		} else if err := c.send(next); err != nil {
 			c.abandon(c.explain(err))
 			return
@@ -222,9 +221,9 @@ func (c *console) sendQueued() {
 	}
 }
 
-// passOnNotes saves the notes of the queue's first command, which has no entry in the log.
-func (c *console) passOnNotes() {
-	notes := slices.Concat(c.queue[0].notes.before, c.queue[0].notes.after)
+// passOnNotes saves the notes and the reply of the queue's first command, which has no entry in the log.
+func (c *console) passOnNotes(reply []string) {
+	notes := slices.Concat(c.queue[0].notes.before, reply, c.queue[0].notes.after)
 	if len(c.queue) > 1 {
 		c.queue[1].notes.before = append(notes, c.queue[1].notes.before...)
 	} else if len(notes) > 0 {
@@ -232,13 +231,16 @@ func (c *console) passOnNotes() {
 	}
 }
 
-// runLocally runs a command that belongs to redis-cli and not to Redis.
-func (c *console) runLocally(command paste.Command) {
+// runLocally runs a command that belongs to redis-cli and not to Redis, and returns the lines of its reply.
+func (c *console) runLocally(command paste.Command) (reply []string) {
 	if resp.Is(command.Args, "clear") {
 		c.terminal.clear()
-	} else {
-		c.tell(c.phrases.Say("viewer.console.help"))
+		return nil
 	}
+	if len(command.Args) > 1 {
+		reply = append(reply, c.phrases.Say("viewer.console.help.topic", "command", clip(rediscli.Command(command.Args...))))
+	}
+	return append(reply, c.phrases.Say("viewer.console.help"))
 }
 
 // errNoRedis means that the lock keeps its state elsewhere, such as in a database.
@@ -277,7 +279,7 @@ func (c *console) nodesOf(command typedCommand) []string {
 	switch nodes := l.redisNodes(); {
 	case len(nodes) == 0, target == tap.EveryNode && l.isEmptyCluster():
 		return nodes
-	case slices.Contains(nodes, target):
+	case slices.Contains(nodes, target), l.isSentinel(target):
 		return []string{target}
 	default: // it was typed before the page knew the nodes
 		return nodes[:1]

@@ -14,22 +14,50 @@ const maxAddresses = 30
 
 // A question asks which node each of some addresses or labels means. The zero question is closed.
 type question struct {
-	names   []string
-	choices []runtree.Address // so far; they count once every name has one
+	servers []paste.Server
+	choices []runtree.Address // so far; they count once every server has one
 
 	// The paste that then runs, or "" if the question changes an earlier answer.
-	text     string
-	selected string
+	text       string
+	transcript []string // see paste.Paste
+	selected   string
 }
 
-// addresses returns the answers that fit the shown run.
+// possibleAnswers returns what an address may mean in a run, as answers without a name. A run without
+// sentinels still has one for a sentinel, whose lines are then skipped.
+func (l *loadedRun) possibleAnswers() (answers []runtree.Address) {
+	for i := range l.redisNodes() {
+		answers = append(answers, runtree.Address{Node: i})
+	}
+	for i := range max(len(l.sentinels()), 1) {
+		answers = append(answers, runtree.Address{Node: i, Sentinel: true})
+	}
+	return answers
+}
+
+// nodeOf returns the node or the sentinel that an answer means, or else [paste.Sentinel] or "".
+func (l *loadedRun) nodeOf(a runtree.Address) string {
+	nodes := l.redisNodes()
+	if a.Sentinel {
+		nodes = l.sentinels()
+	}
+	switch {
+	case a.Node < len(nodes):
+		return nodes[a.Node]
+	case a.Sentinel && len(nodes) == 0:
+		return paste.Sentinel
+	}
+	return ""
+}
+
+// addresses returns the answers that fit the shown run. An earlier release took "s1" for a label.
 func (c *console) addresses() []runtree.Address {
 	l := c.playback.shown
 	if !l.player.Ready() {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(c.history.tree.Addresses()), func(a runtree.Address) bool {
-		return a.Node >= len(l.redisNodes())
+		return l.nodeOf(a) == "" || l.isSentinel(a.Name)
 	})
 }
 
@@ -40,17 +68,14 @@ func (c *console) cluster() paste.Cluster {
 		cluster.Nodes = append(cluster.Nodes, name)
 	}
 	for _, a := range c.addresses() {
-		cluster.Answers[a.Name] = paste.Sentinel
-		if a.Node != runtree.Sentinel {
-			cluster.Answers[a.Name] = c.playback.shown.redisNodes()[a.Node]
-		}
+		cluster.Answers[a.Name] = c.playback.shown.nodeOf(a)
 	}
 	return cluster
 }
 
 // ask holds a paste back until its unknown servers have nodes. The only node of a run needs no question,
 // unless it has an address already.
-func (c *console) ask(unknown []paste.Server, selected, text string) {
+func (c *console) ask(p paste.Paste, selected, text string) {
 	l := c.playback.shown
 	switch {
 	case !l.player.Ready():
@@ -59,20 +84,20 @@ func (c *console) ask(unknown []paste.Server, selected, text string) {
 	case len(l.redisNodes()) == 0:
 		c.refuse(text, c.explain(errNoRedis))
 		return
-	case len(c.addresses())+len(unknown) > maxAddresses:
+	case len(c.addresses())+len(p.Unknown) > maxAddresses:
 		c.refuse(text, c.phrases.Say("viewer.address.many", "n", strconv.Itoa(maxAddresses)))
 		return
 	}
 
 	c.message = ""
-	c.question = question{text: text, selected: selected}
+	c.question = question{text: text, transcript: p.Transcript, selected: selected}
 	isFree := len(l.redisNodes()) == 1 && c.freeNodes() == 1
-	for _, server := range unknown {
+	for _, server := range p.Unknown {
 		if isFree && !server.MayBeSentinel && !isNodeName(server.Name) {
 			c.question.choices = []runtree.Address{{Name: server.Name}}
 			isFree = false
 		} else {
-			c.question.names = append(c.question.names, server.Name)
+			c.question.servers = append(c.question.servers, server)
 		}
 	}
 	c.finishIfAnswered()
@@ -81,59 +106,47 @@ func (c *console) ask(unknown []paste.Server, selected, text string) {
 // isNodeName reports whether a label is like "n2", which was copied from a larger cluster's log.
 func isNodeName(label string) bool { return strings.TrimRight(label, "0123456789") == "n" }
 
-// freeNodes returns the number of nodes that neither an answer nor a choice has taken.
+// freeNodes returns the number of Redis nodes that neither an answer nor a choice has taken.
 func (c *console) freeNodes() (free int) {
 	taken := append(c.addresses(), c.question.choices...)
 	for node := range c.playback.shown.redisNodes() {
-		if !slices.ContainsFunc(taken, func(a runtree.Address) bool { return a.Node == node }) {
+		if !slices.ContainsFunc(taken, func(a runtree.Address) bool { return !a.Sentinel && a.Node == node }) {
 			free++
 		}
 	}
 	return free
 }
 
-// choice returns the node that has been chosen for a name.
-func (q *question) choice(name string) (node int, ok bool) {
-	for _, a := range q.choices {
-		if a.Name == name {
-			node, ok = a.Node, true
-		}
-	}
-	return node, ok
+// unanswered returns the servers without a choice.
+func (q *question) unanswered() []paste.Server {
+	return slices.DeleteFunc(slices.Clone(q.servers), func(s paste.Server) bool {
+		return slices.ContainsFunc(q.choices, func(a runtree.Address) bool { return a.Name == s.Name })
+	})
 }
 
-// open returns the number of names without a choice.
-func (q *question) open() (count int) {
-	for _, name := range q.names {
-		if _, ok := q.choice(name); !ok {
-			count++
-		}
-	}
-	return count
-}
-
-// choose handles a button of the question. Its argument is the row and the node's index, as in "0 1". The
-// sentinel's button has no index.
+// choose handles a button of the question. Its argument is the row and the index of a possible answer, as in "0 1".
 func (c *console) choose(arg string) {
-	rowText, nodeText, _ := strings.Cut(arg, " ")
-	row := parseIndex(rowText)
-	if row < 0 || row >= len(c.question.names) {
+	rowText, answerText, _ := strings.Cut(arg, " ")
+	row, index := parseIndex(rowText), parseIndex(answerText)
+	if row < 0 || row >= len(c.question.servers) || !c.playback.shown.player.Ready() {
+		return
+	}
+	answers := c.playback.shown.possibleAnswers()
+	if index < 0 || index >= len(answers) {
 		return
 	}
 
-	choice := runtree.Address{Name: c.question.names[row], Node: runtree.Sentinel}
-	if nodeText != "" {
-		choice.Node = parseIndex(nodeText)
-	}
+	choice := answers[index]
+	choice.Name = c.question.servers[row].Name
 	c.question.choices = slices.DeleteFunc(c.question.choices, func(a runtree.Address) bool { return a.Name == choice.Name })
 	c.question.choices = append(c.question.choices, choice)
 	c.finishIfAnswered()
 }
 
-// finishIfAnswered stores the choices and runs the paste, once every name has a choice.
+// finishIfAnswered stores the choices and runs the paste, once every server has a choice.
 func (c *console) finishIfAnswered() {
 	q := c.question
-	if q.open() > 0 {
+	if len(q.unanswered()) > 0 {
 		return
 	}
 
@@ -152,7 +165,7 @@ func (c *console) finishIfAnswered() {
 func (c *console) askAgain(arg string) {
 	c.cancelQuestion()
 	if i, all := parseIndex(arg), c.addresses(); i >= 0 && i < len(all) {
-		c.question.names = []string{all[i].Name}
+		c.question.servers = []paste.Server{{Name: all[i].Name}}
 	}
 }
 

@@ -29,7 +29,11 @@ func (r *harness) reopened() *harness {
 // reloaded is like reopened, but keeps the storage.
 func (r *harness) reloaded() *harness {
 	r.s.Leave()
-	next := newCluster(r.T, r.currentRun().Scenario, fragmentOf(r.page.address))
+	return r.withStorage(newCluster(r.T, r.currentRun().Scenario, fragmentOf(r.page.address)))
+}
+
+// withStorage returns another page as if it had been loaded in r's tab.
+func (r *harness) withStorage(next *harness) *harness {
 	next.page.session = r.page.session
 	next.s.console.resumed = false
 	next.s.figure.Update()
@@ -146,28 +150,6 @@ func TestEachKindOfNameRunsOnItsChosenNode(t *testing.T) {
 	}
 }
 
-func TestSentinelsAddressTakesNoNode(t *testing.T) {
-	r := newCluster(t, "try-sentinel", "")
-	r.pasteWith("$ redis-cli -p 5000\n127.0.0.1:5000> sentinel master mymaster", aSentinel)
-	r = r.reopened()
-	r.pasteWith("127.0.0.1:5000> INFO sentinel")
-	r.wantRefusal("127.0.0.1:5000> INFO sentinel", "the sentinels take no commands")
-	r.wantLog()
-
-	r.pasteWith(lockOnPrimary+"\n"+writeToReplica, "n1", "n2")
-	r.wantInLog("OK", readOnly)
-	r.wantAddresses("sentinel :5000 n1 :6379 n2 :6380")
-}
-
-func TestForcedFailoverPointsToACrash(t *testing.T) {
-	const text, advice = "127.0.0.1:26379> SENTINEL FAILOVER shop", "crash the primary in the picture"
-	r := newCluster(t, "try-sentinel", "")
-	r.pasteWith(text, aSentinel)
-	r.wantRefusal(text, advice)
-	r.enter("n1", "sentinel failover shop")
-	r.wantLogEnd(advice + ".")
-}
-
 func TestAddressKeepsItsNodeThroughAFailover(t *testing.T) {
 	r := newCluster(t, "try-sentinel", "")
 	r.pasteWith(lockOnPrimary, "n1")
@@ -191,10 +173,13 @@ func TestReleasedLinkKeepsItsAddresses(t *testing.T) {
 		return "&b=" + node + "." + string(run.AppendBase64(nil, []byte(name)))
 	}
 	empty := run.Run{Scenario: "try-sentinel"}
-	r := newCluster(t, "try-sentinel", "r="+empty.Link()+address("0", ":6379")+address("1", "127.0.0.1:6380")+address("7", "a:1"))
-	r.pasteWith(writeToReplica)
+	sentinel := "&s=" + string(run.AppendBase64(nil, []byte("127.0.0.1:5000")))
+	answers := address("0", ":6379") + address("1", "127.0.0.1:6380") + address("7", "a:1") + address("0", "s2") + sentinel
+	r := newCluster(t, "try-sentinel", "r="+empty.Link()+answers)
+	r.pasteWith(writeToReplica + "\n127.0.0.1:5000> PING")
 	r.wantInLog(readOnly)
-	r.wantAddresses("n2 :6380")
+	r.wantLogEnd("s1> PING", "PONG")
+	r.wantAddresses("n2 :6380 s1 :5000")
 }
 
 func TestAnswerLastsUntilStartOver(t *testing.T) {
@@ -266,13 +251,22 @@ func TestThreeServersAreOfferedFiveNodes(t *testing.T) {
 	const offer = `<a href="http://example.org/en/play/try-five-nodes"`
 
 	for _, tt := range []struct {
-		cluster, text string
-		want          bool
-	}{{"try-redis", text, true}, {"try-sentinel", text, true}, {"try-sentinel", twoPorts, false}, {"try-five-nodes", text, false}} {
+		name, cluster, text string
+		answers             []string
+		want                bool
+	}{
+		{"the only node is taken", "try-redis", text, nil, true},
+		{"before any answer", "try-sentinel", text, nil, false},
+		{"a node is left", "try-sentinel", text, []string{"n2", "s1"}, false},
+		{"both nodes are taken", "try-sentinel", text, []string{"n2", "n1"}, true},
+		{"only a sentinel is left", "try-sentinel", twoPorts + "\n127.0.0.1:26379> PING", []string{"n1", "n2"}, false},
+		{"the largest cluster", "try-five-nodes", text, nil, false},
+	} {
 		r := newCluster(t, tt.cluster, "")
 		r.enter("n1", tt.text)
+		r.chooseNodes(tt.answers...)
 		if question := r.view.html[ConsoleQuestion]; strings.Contains(question, offer) != tt.want {
-			t.Errorf("%s asks %s, want the offer: %t", tt.cluster, question, tt.want)
+			t.Errorf("%s: asks %s, want the offer: %t", tt.name, question, tt.want)
 		}
 	}
 
@@ -331,4 +325,22 @@ func TestReloadReturnsTheCommandsThatWait(t *testing.T) {
 	r.exchangeFor(30)
 	r.wantInLog("(integer) 0", "n1> GET a", `"1"`)
 	r.reloaded().wantRefusal("", "")
+}
+
+func TestPasteAtAQuestionOutlastsThePage(t *testing.T) {
+	const text = "redis-cli -p 6379 SET a 1\nOK\n127.0.0.1:6380[2]> AUTH hunter2\nredis-cli -a hunter2 -p 26379"
+	const kept = "127.0.0.1:6379> SET a 1\n127.0.0.1:6380[2]> AUTH (redacted)\nredis-cli -h 127.0.0.1 -p 26379"
+
+	for _, next := range []string{"try-sentinel", "try-five-nodes"} {
+		r := newCluster(t, "try-sentinel", "")
+		r.enter("n1", text)
+		r.s.Leave()
+		r = r.withStorage(newCluster(t, next, ""))
+		r.wantRefusal(kept, "have not run")
+
+		r.enter("n1", kept)
+		r.wantQuestion("127.0.0.1:6379 127.0.0.1:6380 127.0.0.1:26379")
+		r.chooseNodes("n1", "n2", "n2")
+		r.reloaded().wantRefusal("", "")
+	}
 }

@@ -1,11 +1,11 @@
 package playground
 
 import (
+	"slices"
 	"strconv"
 
 	"lockstep/sim/trace"
 	"lockstep/wasm/playground/paste"
-	"lockstep/web/playground/runtree"
 )
 
 // The empty cluster that has most nodes.
@@ -17,9 +17,9 @@ const (
 // addressList returns the answers, each as a button that asks again.
 func (c *console) addressList() (h html) {
 	for i, a := range c.addresses() {
-		node := c.phrases.Say("viewer.address.role.sentinel")
-		if a.Node != runtree.Sentinel {
-			node = c.playback.shown.redisNodes()[a.Node]
+		node := c.playback.shown.nodeOf(a)
+		if node == paste.Sentinel {
+			node = c.phrases.Say("viewer.address.role.sentinel")
 		}
 		h.write(`<button type="button" data-do="console-address" data-arg="%" title="%"><b>%</b> %</button> `,
 			strconv.Itoa(i), c.phrases.Say("viewer.address.change"), node, clipTo(paste.ShortAddress(a.Name), maxQuotedLine))
@@ -30,15 +30,14 @@ func (c *console) addressList() (h html) {
 // questionMarkup returns the open question, with a row of buttons for each name.
 func (c *console) questionMarkup() (h html) {
 	q, l := &c.question, c.playback.shown
-	if len(q.names) == 0 || !l.player.Ready() {
+	if len(q.servers) == 0 || !l.player.Ready() {
 		return nil
 	}
 
 	h.write(`<header><p id="console-question">%</p>`, c.phrases.Say("viewer.address.question"))
 	h.write(`<button class="btn" type="button" data-do="console-cancel">%</button></header>`, c.phrases.Say("viewer.address.cancel"))
 
-	nodes := l.redisNodes()
-	if q.text != "" && q.open() > c.freeNodes() && len(nodes) < largestClusterSize {
+	if c.lacksNodes() {
 		target := "_self"
 		if c.inRoom { // the visitor stays in the room
 			target = "_blank"
@@ -47,21 +46,31 @@ func (c *console) questionMarkup() (h html) {
 		h.write(`<a href="%" target="%">%</a>`, address, target, c.phrases.Say("viewer.address.more"))
 	}
 
-	for row, name := range q.names {
-		chosen, isAnswered := q.choice(name)
-		button := func(node int, arg, label string) {
+	for row, server := range q.servers {
+		h.write(`<fieldset tabindex="-1" aria-describedby="console-question"><legend>%</legend>`, clipTo(server.Name, maxQuotedLine))
+		for i, answer := range l.possibleAnswers() {
+			answer.Name = server.Name
 			h.write(`<button class="btn" type="button" data-do="console-choose" data-arg="% %" aria-pressed="%">%</button>`,
-				strconv.Itoa(row), arg, strconv.FormatBool(isAnswered && chosen == node), label)
+				strconv.Itoa(row), strconv.Itoa(i), strconv.FormatBool(slices.Contains(q.choices, answer)), c.answerLabel(l.nodeOf(answer)))
 		}
-
-		h.write(`<fieldset tabindex="-1" aria-describedby="console-question"><legend>%</legend>`, clipTo(name, maxQuotedLine))
-		for i, node := range nodes {
-			button(i, strconv.Itoa(i), node+" "+c.roleOf(l.player.State().Node(trace.NodeID(node))))
-		}
-		button(runtree.Sentinel, "", c.phrases.Say("viewer.address.sentinel"))
 		h.write(`</fieldset>`)
 	}
 	return h
+}
+
+// lacksNodes reports whether the answers have used up the Redis nodes while the paste needs another, and
+// a larger cluster would have one.
+func (c *console) lacksNodes() bool {
+	needsNode := slices.ContainsFunc(c.question.unanswered(), func(s paste.Server) bool { return !s.MayBeSentinel })
+	hasLarger := len(c.playback.shown.redisNodes()) < largestClusterSize
+	return c.question.text != "" && needsNode && hasLarger && c.freeNodes() == 0
+}
+
+func (c *console) answerLabel(node string) string {
+	if node == paste.Sentinel {
+		return c.phrases.Say("viewer.address.sentinel")
+	}
+	return node + " " + c.roleOf(c.playback.shown.player.State().Node(trace.NodeID(node)))
 }
 
 // roleOf describes a node at the playhead.
@@ -69,6 +78,8 @@ func (c *console) roleOf(n *trace.NodeState) string {
 	switch {
 	case n.Down:
 		return c.phrases.Say("viewer.address.role.down")
+	case n.Role == trace.RoleSentinel:
+		return c.phrases.Say("viewer.address.role.sentinel")
 	case n.Follows != "":
 		return c.phrases.Say("viewer.address.role.replica")
 	}

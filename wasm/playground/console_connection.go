@@ -48,7 +48,9 @@ func (c *console) withConnection(command typedCommand) []typedCommand {
 		commands = append(commands, command.sibling("SELECT", command.Database).noted(c.phrases.Say("viewer.paste.select")))
 	}
 
-	commands = append(commands, command.sibling(command.Args...))
+	own := command.sibling(command.Args...)
+	own.notes.printed = command.notes.printed
+	commands = append(commands, own)
 	if command.Disconnects && slices.Contains(stateCommands, name) {
 		commands = append(commands, command.sibling("QUIT").noted(c.phrases.Say("viewer.paste.quit")))
 	}

@@ -10,7 +10,7 @@ func TestPastedCommandsGetTheirConnection(t *testing.T) {
 		{
 			"MULTI in a call of its own",
 			"redis-cli MULTI\nredis-cli SET k a\nredis-cli EXEC",
-			"MULTI|OK|QUIT|OK|(quit)|SET k a|OK|EXEC|(error) ERR EXEC without MULTI",
+			"MULTI|OK|(multi)|QUIT|OK|(quit)|SET k a|OK|EXEC|(error) ERR EXEC without MULTI",
 		},
 		{
 			"SELECT in a call of its own",
@@ -25,12 +25,12 @@ func TestPastedCommandsGetTheirConnection(t *testing.T) {
 		{
 			"a call during a transaction",
 			"127.0.0.1:6379> MULTI\n$ redis-cli PING",
-			"MULTI|OK|QUIT|OK|(quit)|PING|PONG",
+			"MULTI|OK|(multi)|QUIT|OK|(quit)|PING|PONG",
 		},
 		{
 			"a call that changes a watched key",
 			"127.0.0.1:6379> WATCH k\n$ redis-cli SET k a\n127.0.0.1:6379> MULTI\n127.0.0.1:6379(TX)> EXEC",
-			"WATCH k|OK|(watch)|SET k a|OK|MULTI|OK|EXEC|(nil)",
+			"WATCH k|OK|(watch)|SET k a|OK|MULTI|OK|(multi)|EXEC|(nil)",
 		},
 		{
 			"a second session",
@@ -50,7 +50,7 @@ func TestPastedCommandsGetTheirConnection(t *testing.T) {
 
 			say := r.v.Phrases().Say
 			short := strings.NewReplacer(
-				"n1> ", "", "\n", "|", r.remark("watch"), "(watch)",
+				"n1> ", "", "\n", "|", r.remark("watch"), "(watch)", r.remark("multi"), "(multi)",
 				say("viewer.paste.quit"), "(quit)", say("viewer.paste.wait"), "(wait)", say("viewer.paste.select"), "(select)",
 			)
 			if got := short.Replace(r.log()); got != tt.log {

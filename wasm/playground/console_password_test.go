@@ -32,6 +32,14 @@ func TestStoredRunsHaveNoPassword(t *testing.T) {
 		"REPLICAOF redis://:hunter2@db 6379",
 		"SET url postgres://ana:hunter2@db/shop",
 	} {
+		t.Run(text+" at a question", func(t *testing.T) {
+			r := newCluster(t, "try-sentinel", "")
+			r.enter("n1", "redis-cli -p 7000 PING\n"+text)
+			r.s.Leave()
+			if stored := fmt.Sprint(r.page.session); strings.Contains(stored, "hunter2") {
+				t.Errorf("the page stores %s, want no password", stored)
+			}
+		})
 		t.Run(text, func(t *testing.T) {
 			r := newCluster(t, "try-redis", "")
 			r.enter("n1", text)

@@ -17,7 +17,6 @@ var omissionPhrases = map[paste.Reason]string{
 	paste.Sentence:          "viewer.paste.sentence",
 	paste.NoPrompt:          "viewer.paste.no-prompt",
 	paste.ForSentinel:       "viewer.paste.sentinel",
-	paste.ForcedFailover:    "viewer.paste.failover",
 	paste.NeedsShell:        "viewer.paste.shell",
 	paste.HereDocument:      "viewer.paste.heredoc",
 	paste.UnsupportedOption: "viewer.paste.option",

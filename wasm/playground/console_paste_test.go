@@ -53,7 +53,7 @@ func TestPastes(t *testing.T) {
 		{
 			"a sentinel's port", "try-redis",
 			"127.0.0.1:6379> PING\n127.0.0.1:26379> INFO",
-			"n1> PING\nPONG\nLine 2 was not run, because the sentinels take no commands here: “127.0.0.1:26379> INFO”. Use ROLE to find the primary.",
+			"n1> PING\nPONG\nLine 2 was not run, because this cluster has no sentinels: “127.0.0.1:26379> INFO”",
 		},
 		{
 			"an option before a command of redis-cli", "try-redis",
@@ -84,12 +84,12 @@ func TestReplicaOfFollowsABoundAddress(t *testing.T) {
 
 func TestRefusedPastes(t *testing.T) {
 	for _, tt := range []struct{ name, cluster, text, reason string }{
-		{"a shell, and then a sentinel", "try-sentinel", "$ sudo systemctl start redis\na:26379> PING", "restart a node. Line 2 was not run, because the sentinels"},
+		{"a shell, and then a sentinel", "try-redis", "$ sudo systemctl start redis\na:26379> PING", "restart a node. Line 2 was not run, because this cluster has no sentinels"},
 		{"a quotation or a command", "try-redis", "SET door a\n> DEL door", "Line 2: Nothing was run, because this “>”"},
 		{"two connections", "try-redis", "client1> WATCH k\nclient2> DEL k", "needs a second connection"},
 		{"a bad port", "try-redis", "redis-cli -p 6380info replication", "option -p 6380info"},
 		{"an option", "try-redis", "redis-cli --scan", "option --scan"},
-		{"only a sentinel", "try-sentinel", "a:26379> PING\nPONG\na:26379> INFO\na:26379> ROLE", "Other lines with this reason: 3, 4."},
+		{"only a sentinel", "try-five-nodes", "a:26379> PING\nPONG\na:26379> INFO\na:26379> ROLE", "Other lines with this reason: 3, 4."},
 		{"a program's code", "try-redis", "await redis.set('lock','a')", "takes Redis commands, such as SET lock a NX PX 30000"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
@@ -217,4 +217,40 @@ func TestReplacedRefusalStaysInTheLog(t *testing.T) {
 	r.enter("n1", "PING\nGET k")
 	r.enter("n1", "PING")
 	r.wantLog("Not run: “redis-server --port 6380”", "Not run: “GET \"k”", "n1> PING", "PONG", "n1> GET k", "(nil)", "n1> PING", "PONG")
+}
+
+func TestReplyOfAnotherKindThanThePastesIsNoted(t *testing.T) {
+	const advice = " If the command is for another node, choose that node at the prompt, and send it without an address."
+	for _, tt := range []struct{ name, cluster, text, end string }{
+		{
+			"two hosts with one prompt", "try-sentinel",
+			"127.0.0.1:6379> SET a 1\nOK\n127.0.0.1:6379> SET a 2\n(error) READONLY You can't write against a read only replica.",
+			"n1> SET a 1\nOK\nn1> SET a 2\nOK\nThe pasted text shows an error here, but n1 replied without one." + advice,
+		},
+		{
+			"a write to the replica", "try-sentinel", "redis-cli -h n2 SET a 1\n\nOK",
+			"replica.\nThe pasted text shows no error here, but n2 replied with one." + advice,
+		},
+		{"one node", "try-redis", "> SET a 1\n(error) NOAUTH Authentication required.", "n1 replied without one."},
+		{"two errors", "try-sentinel", "n2> SET a 1\n(error) READONLY", "read only replica."},
+		{"no printed reply", "try-sentinel", "n2> SET a 1\nn2> SET a 2", "read only replica."},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			r := newCluster(t, tt.cluster, "")
+			r.enterAtPrompt(tt.text)
+			r.wantLogEnd(tt.end)
+		})
+	}
+}
+
+func TestSecondTerminalInATransactionIsNoted(t *testing.T) {
+	r := newCluster(t, "try-redis", "")
+	r.enter("n1", "# Terminal 1\n127.0.0.1:6379> MULTI\n# Terminal 2\n127.0.0.1:6379> SET stock 10")
+	r.wantInLog("n1> MULTI\nOK\n" + r.remark("multi"))
+}
+
+func TestHelpInAPasteReachesTheLog(t *testing.T) {
+	r := newCluster(t, "try-redis", "")
+	r.enter("n1", "127.0.0.1:6379> HELP PTTL\n127.0.0.1:6379> PING")
+	r.wantLog("“HELP PTTL” was not run, because the console has no help on single commands.", r.remark("help"), "n1> PING", "PONG")
 }

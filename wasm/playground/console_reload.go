@@ -16,6 +16,10 @@ const (
 	keptParts
 )
 
+// pasteKey stores the paste that a question holds, below its scenario's name. All scenarios share it, because
+// the question may lead the visitor to another cluster.
+const pasteKey = "lockstep-console"
+
 // leave stores the session and the waiting commands for the next page load in this browser tab.
 func (c *console) leave() {
 	if !c.resumed { // what is stored still holds
@@ -38,6 +42,20 @@ func (c *console) leave() {
 	if !isEmpty || c.page.Kept(c.storageKey()) != "" {
 		c.page.Keep(c.storageKey(), text)
 	}
+
+	transcript := strings.Join(c.question.transcript, "\n")
+	if transcript != "" || c.keptPaste() != "" {
+		c.page.Keep(pasteKey, c.history.defaultRun.Scenario+"\n"+transcript)
+	}
+}
+
+// keptPaste returns the stored paste if it is this scenario's, or if the page shows an empty cluster.
+func (c *console) keptPaste() string {
+	scenario, text, _ := strings.Cut(c.page.Kept(pasteKey), "\n")
+	if scenario != c.history.defaultRun.Scenario && !c.playback.shown.isEmptyCluster() {
+		return ""
+	}
+	return text
 }
 
 // resume restores what leave has stored, once the first run is drawn. The waiting commands return to the
@@ -48,21 +66,19 @@ func (c *console) resume() {
 	}
 	c.resumed = true
 
-	parts := strings.SplitN(c.page.Kept(c.storageKey()), "\n", keptParts)
-	if len(parts) < keptParts {
-		return
-	}
+	var parts [keptParts]string
+	copy(parts[:], strings.SplitN(c.page.Kept(c.storageKey()), "\n", keptParts))
 
 	if len(c.addresses()) > 0 { // a run without any has had no session
 		c.place = paste.Place{Container: parts[keptContainer], Server: parts[keptServer]}
 		c.session = parts[keptSession]
 		c.moveToSession()
 	}
-	if queue := parts[keptQueue]; queue != "" {
+	if waiting := strings.TrimSpace(parts[keptQueue] + "\n" + c.keptPaste()); waiting != "" {
 		if !c.playback.shown.isEmptyCluster() {
 			c.terminal.open("")
 		}
-		c.refuse(queue, c.phrases.Say("viewer.console.reloaded"))
+		c.refuse(waiting, c.phrases.Say("viewer.console.reloaded"))
 	}
 }
 

@@ -7,13 +7,19 @@ import (
 )
 
 // followSession moves the prompt to the server that a paste has left redis-cli connected to, unless that is "".
-// The prompt leaves an earlier session once the visitor has selected another node.
+// The prompt leaves an earlier session once the visitor has selected another node. It stays at a selected
+// sentinel too, whose visitor is about to ask for the new primary.
 func (c *console) followSession(selected, opened string) {
 	switch {
 	case opened != "":
 		c.session = opened
 		c.moveToSession()
-	case selected != c.terminal.session:
+	case selected == c.terminal.session:
+		return
+	case c.playback.shown.isSentinel(selected):
+		c.session = selected
+		c.terminal.session = selected
+	default:
 		c.terminal.session = ""
 	}
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // portNodes are the answers of the reader in these tests.
-var portNodes = map[string]string{"5000": aSentinel, "6379": "n1", "6380": "n2", "7001": "n1", "7002": "n2"}
+var portNodes = map[string]string{"5000": "s1", "26379": "s1", "6379": "n1", "6380": "n2", "7001": "n1", "7002": "n2"}
 
 // enterAtPrompt enters each text on the node that the prompt shows by then, and answers its question.
 func (r *harness) enterAtPrompt(texts ...string) {
@@ -33,7 +33,7 @@ func TestSessionGetsTheNextPaste(t *testing.T) {
 		"redis-cli -p 7002\nredis-cli -p 7001":        onPrimary,
 		"redis-cli -p 6380 role":                      onPrimary,
 		"redis-cli -p 6380\nexit":                     onPrimary,
-		"redis-cli -p 5000\nsentinel master mymaster": onPrimary,
+		"redis-cli -p 5000\nsentinel master mymaster": "s1> SET foo bar\n(error) ERR unknown command",
 	} {
 		t.Run(text, func(t *testing.T) {
 			r := newCluster(t, "try-sentinel", "")

@@ -22,7 +22,7 @@ type terminal struct {
 	opened  bool // an empty cluster's terminal is open regardless
 	cleared int  // the number of entries that "clear" has hidden
 	noted   []notedCommand
-	session string // the node that a pasted redis-cli is connected to, or ""
+	session string // the node that the prompt stays at, such as that of a pasted redis-cli, or ""
 
 	// What the page shows.
 	layout              terminalLayout
@@ -118,10 +118,20 @@ func (t *terminal) drawLayout(l *loadedRun) {
 	}
 }
 
-// redisNodes returns the nodes that take commands.
-func (l *loadedRun) redisNodes() (nodes []string) {
+// redisNodes returns the nodes that have keys.
+func (l *loadedRun) redisNodes() []string {
+	return l.nodesWithRole(trace.RoleMaster, trace.RolePrimary, trace.RoleReplica)
+}
+
+func (l *loadedRun) sentinels() []string { return l.nodesWithRole(trace.RoleSentinel) }
+
+func (l *loadedRun) isSentinel(node string) bool {
+	return len(l.events) > 0 && slices.Contains(l.sentinels(), node)
+}
+
+func (l *loadedRun) nodesWithRole(roles ...string) (nodes []string) {
 	for _, n := range l.events[0].Nodes {
-		if n.Role == trace.RoleMaster || n.Role == trace.RolePrimary || n.Role == trace.RoleReplica {
+		if slices.Contains(roles, n.Role) {
 			nodes = append(nodes, string(n.ID))
 		}
 	}
@@ -134,6 +144,7 @@ func (t *terminal) drawNodes(l *loadedRun) {
 	if len(nodes) > 1 && l.isEmptyCluster() {
 		nodes = append(nodes, tap.EveryNode)
 	}
+	nodes = append(nodes, l.sentinels()...)
 	if slices.Equal(nodes, t.nodes) {
 		return
 	}

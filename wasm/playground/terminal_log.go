@@ -6,6 +6,7 @@ import (
 
 	"lockstep/sim/redis/resp"
 	"lockstep/sim/run"
+	"lockstep/sim/sentinel"
 	"lockstep/sim/trace"
 	"lockstep/web/playground/consoleguide"
 	"lockstep/web/text/phrase"
@@ -110,7 +111,7 @@ func (r *logReader) read(e *trace.Event) {
 	case rediscli.IsRefusedReplicaOf(e):
 		r.readRefusedReplicaOf(e)
 	case e.Kind == trace.Fault && (e.What == trace.WhatCommand || e.What == trace.WhatFailover):
-		r.settle(r.outcomeOf(e), func(a *run.Action) bool { return a.Target == e.Who && a.At == e.T })
+		r.readFault(e)
 	case e.Kind == trace.Fault && e.What == trace.WhatCrash:
 		r.roles.Apply(e)
 		r.disconnect(e.Who, e.T)
@@ -121,25 +122,32 @@ func (r *logReader) read(e *trace.Event) {
 	}
 }
 
-// outcomeOf returns the reply to a command that the trace records as a fault: one that could not run,
-// or the fault menu's SENTINEL FAILOVER.
-func (r *logReader) outcomeOf(fault *trace.Event) logLine {
-	switch fault.Why {
-	case "":
-		return logLine{classReply, "OK"}
-	case trace.WhyNodeDown:
-		return logLine{classFailed, connectionRefused}
+// readFault settles a command that the trace records as a fault: one that could not run, or SENTINEL FAILOVER.
+func (r *logReader) readFault(fault *trace.Event) {
+	isCause := func(a *run.Action) bool { return a.Target == fault.Who && a.At == fault.T }
+	switch {
+	case fault.Why == trace.WhyNodeDown:
+		r.settle(logLine{classFailed, connectionRefused}, isCause)
+	case fault.What == trace.WhatFailover:
+		for _, x := range r.settle(replyLine("SENTINEL", sentinel.FailoverReply(fault.Why).String()), isCause) {
+			x.answered = true
+		}
+	default:
+		r.settle(logLine{classFailed, r.run.narration(r.phrases, r.run.player.StepOf(fault.Seq)).Text}, isCause)
 	}
-	return logLine{classFailed, r.run.narration(r.phrases, r.run.player.StepOf(fault.Seq)).Text}
+}
+
+func replyLine(command, reply string) logLine {
+	if rediscli.IsError(reply) {
+		return logLine{classFailed, rediscli.Reply(command, reply)}
+	}
+	return logLine{classReply, rediscli.Reply(command, reply)}
 }
 
 // readReply gives a reply to the oldest command that waits for it. The scenario's own commands have none.
 func (r *logReader) readReply(e *trace.Event) {
 	name := resp.Name(e.Cmd)
-	reply := logLine{classReply, rediscli.Reply(name, e.Reply)}
-	if rediscli.IsError(e.Reply) {
-		reply.class = classFailed
-	}
+	reply := replyLine(name, e.Reply)
 
 	i := slices.IndexFunc(r.waiting, func(x *exchange) bool {
 		sameName := x.command.Args[0] == e.Cmd[0] || rediscli.Command(x.command.Args[0]) == e.Cmd[0] // a trace quotes binary text
@@ -206,17 +214,19 @@ func (r *logReader) disconnect(node string, t trace.Time) {
 	r.settle(logLine{classFailed, connectionClosed}, func(a *run.Action) bool { return a.Target == node && a.At < t })
 }
 
-// settle ends the wait of the commands that match, with a line in place of their replies.
-func (r *logReader) settle(line logLine, matches func(*run.Action) bool) {
+// settle ends the wait of the commands that match, with a line in place of their replies, and returns them.
+func (r *logReader) settle(line logLine, matches func(*run.Action) bool) (settled []*exchange) {
 	var waiting []*exchange
 	for _, x := range r.waiting {
 		if matches(x.command) {
 			x.reply = line
+			settled = append(settled, x)
 		} else {
 			waiting = append(waiting, x)
 		}
 	}
 	r.waiting = waiting
+	return settled
 }
 
 func (r *logReader) addLine(class, text string) {

@@ -58,7 +58,9 @@ func TestLongReplyIsNumberedAndSaysThatItIsCut(t *testing.T) {
 func TestDeadEndsHaveARemark(t *testing.T) {
 	r := newCluster(t, "try-sentinel", "")
 	r.enter("n1", "sentinel masters")
-	r.wantLogEnd("beginning with: 'masters' ", r.remark("sentinel"))
+	r.wantLogEnd("beginning with: 'masters' ", "This command is for a sentinel. Choose s1 at the prompt, and send it again.")
+	r.enter("s1", "GET lock")
+	r.wantLogEnd("its primary is n1:6379", r.remark("at-sentinel"))
 	r.enter("n1", "SHUTDOWN")
 	r.wantLogEnd("is not simulated", r.remark("shutdown"))
 	r.enter("n1", "WATCH stock")
@@ -67,6 +69,8 @@ func TestDeadEndsHaveARemark(t *testing.T) {
 	r.wantLogEnd("n1> EXEC", "(nil)")
 
 	r = newConsole(t, clockJump)
+	r.enter("n1", "SENTINEL masters")
+	r.wantLogEnd(r.remark("no-sentinel"))
 	r.enter("n1", "WATCH stock\nSHUTDOWN")
 	r.wantLogEnd(r.remark("shutdown.fault"))
 	if strings.Contains(r.log(), r.remark("watch")) {
@@ -154,16 +158,6 @@ func clusterWith(t *testing.T, name string, at trace.Duration, target string, ar
 func TestTimeLimitIsNamed(t *testing.T) {
 	clusterWith(t, "try-redis", run.TimeLimit-trace.Minute, "n1", "SETEX", "k", "900", "v").wantLimit("48 virtual hours")
 	clusterWith(t, "try-sentinel", 6*60*trace.Minute, "n1", "PING").wantLimit("300,000 scheduled tasks")
-}
-
-// Only the fault menu or a link can send a command to a sentinel.
-func TestCommandToASentinelIsAnswered(t *testing.T) {
-	failover := trace.FailoverCommand()
-	r := clusterWith(t, "try-sentinel", 20*trace.Second, "s1", failover...)
-	if want := "s1> " + strings.Join(failover, " ") + "\nOK"; !strings.HasPrefix(r.log(), want) {
-		t.Errorf("the log is\n%s", r.log())
-	}
-	clusterWith(t, "try-sentinel", trace.Second, "s1", "PING").wantLogEnd("because it is not a Redis node.")
 }
 
 func TestTimeRunsWhileAReplyIsDue(t *testing.T) {

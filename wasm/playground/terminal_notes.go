@@ -4,11 +4,15 @@ import (
 	"slices"
 
 	"lockstep/sim/trace"
+	"lockstep/wasm/playground/paste"
 )
 
 // pasteNotes are the lines around a command in the log that tell of its paste. A run stores only commands,
 // so they are in no link, and a reload forgets them.
-type pasteNotes struct{ before, after []string }
+type pasteNotes struct {
+	before, after []string
+	printed       paste.Printed // the log remarks on a reply of the other kind
+}
 
 // A notedCommand ties notes to an action, so that they leave the log and return with it.
 type notedCommand struct {
@@ -20,7 +24,7 @@ type notedCommand struct {
 // remember keeps the notes of a command that was just sent, and drops those of the commands that it replaces.
 func (t *terminal) remember(sent notedCommand) {
 	t.noted = slices.DeleteFunc(t.noted, func(c notedCommand) bool { return c.at >= sent.at })
-	if len(sent.notes.before)+len(sent.notes.after) > 0 {
+	if len(sent.notes.before)+len(sent.notes.after) > 0 || sent.notes.printed != 0 {
 		t.noted = append(t.noted, sent)
 	}
 }
@@ -34,10 +38,37 @@ func (t *terminal) notesOn(e logEntry) pasteNotes {
 	command := e.exchanges[len(e.exchanges)-1].command
 	for _, c := range t.noted {
 		if c.at == command.At && slices.Equal(c.args, command.Args) {
-			return c.notes
+			notes := c.notes
+			notes.after = append(t.compareReply(e, notes.printed), notes.after...)
+			return notes
 		}
 	}
 	return pasteNotes{}
+}
+
+// compareReply returns a note if only one of an entry's reply and the paste's is an error. A tutorial's two hosts
+// both print "127.0.0.1:6379>", so the replica's write may have gone to the primary. A reply with a remark has
+// its explanation already.
+func (t *terminal) compareReply(e logEntry, printed paste.Printed) (notes []string) {
+	x := e.exchanges[0]
+	if printed == 0 || len(e.exchanges) > 1 || !x.answered || x.remark != "" {
+		return nil
+	}
+
+	var note string
+	switch failed := x.reply.class == classFailed; {
+	case printed == paste.PrintedError && !failed:
+		note = t.phrases.Say("viewer.paste.no-error", "node", x.command.Target)
+	case printed == paste.PrintedValue && failed:
+		note = t.phrases.Say("viewer.paste.error", "node", x.command.Target)
+	default:
+		return nil
+	}
+
+	if len(t.nodes) > 1 {
+		note = t.phrases.Say("sentence.and", "sentence", note, "more", t.phrases.Say("viewer.paste.other-node"))
+	}
+	return []string{note}
 }
 
 // around returns lines between the notes.

@@ -22,16 +22,28 @@ func (r *logReader) remarkOn(e *trace.Event) string {
 		return r.phrases.Say("viewer.console.set")
 	case name != "WAIT" && needsSecondConnection(e.Reply): // WAIT needs a replica, and no other client
 		return r.phrases.Say("viewer.console.connection")
-	case trace.IsFailoverCommand(e.Cmd):
-		return r.phrases.Say("viewer.console.failover")
+	case r.run.isSentinel(string(e.Node)):
+		return r.remarkAtSentinel(e)
+	case name == "SENTINEL" && len(r.run.sentinels()) > 0:
+		return r.phrases.Say("viewer.console.sentinel", "node", r.run.sentinels()[0])
 	case name == "SENTINEL":
-		return r.phrases.Say("viewer.console.sentinel")
+		return r.phrases.Say("viewer.console.no-sentinel")
 	case stopsServer(e.Cmd) && r.run.isEmptyCluster():
 		return r.phrases.Say("viewer.console.shutdown")
 	case stopsServer(e.Cmd): // only an empty cluster's nodes have a power button
 		return r.phrases.Say("viewer.console.shutdown.fault")
 	case name == "WATCH" && e.Reply == "OK" && r.run.isEmptyCluster():
 		return r.phrases.Say("viewer.console.watch")
+	case name == "MULTI" && e.Reply == "OK":
+		return r.phrases.Say("viewer.console.multi")
+	}
+	return ""
+}
+
+// remarkAtSentinel says how to leave a sentinel that has got a command for a Redis node.
+func (r *logReader) remarkAtSentinel(e *trace.Event) string {
+	if strings.HasPrefix(e.Reply, "(error) ERR unknown command") {
+		return r.phrases.Say("viewer.console.at-sentinel")
 	}
 	return ""
 }

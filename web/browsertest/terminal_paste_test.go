@@ -92,15 +92,37 @@ func TestReloadKeepsAContainersSessionAndTheWaitingCommands(t *testing.T) {
 	g.waitShown(terminalEntries, "n1> PINGPONG")
 }
 
+func TestPastedSentinelFailsOver(t *testing.T) {
+	t.Parallel()
+	g := openSentinelConsole(t, smallPhone)
+	g.paste("redis-cli -p 26379")
+	g.chooseNodes(4)
+	g.paste("SENTINEL failover mymaster")
+	g.waitShown(terminalEntries, "s2> SENTINEL failover mymasterOK")
+	g.waitShown(terminalEntries, "n2 takes over")
+	g.paste("PING")
+	g.waitShown(terminalEntries, "s2> PINGPONG")
+}
+
+func TestPasteFollowsTheOfferOfFiveNodes(t *testing.T) {
+	t.Parallel()
+	g := openSentinelConsole(t, screen{width: 1366, height: 768})
+	g.paste("a:1> PING", "a:2> PING", "a:3> PING")
+	g.clickOn(terminalQuestion + " fieldset:nth-of-type(1) button:nth-of-type(1)")
+	g.clickOn(terminalQuestion + " fieldset:nth-of-type(2) button:nth-of-type(2)")
+	g.follow(terminalQuestion + " a")
+	g.waitShown(".terminal-notice", "have not run")
+	g.wait(`document.querySelector(".terminal textarea").value === "a:1> PING\na:2> PING\na:3> PING"`)
+}
+
 func TestReasonsForARefusedPasteFitAPhone(t *testing.T) {
 	t.Parallel()
 	g := openSentinelConsole(t, smallPhone)
 	g.paste("127.0.0.1:6379> PING")
 	g.chooseNodes(1)
 	g.waitShown(".terminal-addresses", "n1 :6379")
-	g.paste("$ sudo systemctl start redis-sentinel", "127.0.0.1:26379> SENTINEL failover shop")
-	g.chooseNodes(3)
-	g.waitShown(".terminal-notice", "the sentinels take no commands")
+	g.paste("$ sudo systemctl start redis-sentinel", "redis-cli -p 26379 --scan")
+	g.waitShown(".terminal-notice", "does not support redis-cli’s option --scan")
 	g.waitWhollyInside(".terminal form", ".terminal")
 }
 

@@ -1,12 +1,8 @@
 package paste
 
-import (
-	"slices"
+import "slices"
 
-	"lockstep/sim/redis/resp"
-)
-
-// Sentinel takes the place of a node for a server whose lines are skipped.
+// Sentinel takes the place of a node for a sentinel, in a cluster that has none. Its lines are skipped.
 const Sentinel = "(sentinel)"
 
 // A Cluster holds what the reader has said about a tutorial's servers. A text cannot tell: "127.0.0.1:7000" is
@@ -48,17 +44,12 @@ func (c Cluster) unknownServers(lines []*line) (unknown []Server) {
 	return unknown
 }
 
-// omitSentinels omits the sessions and commands of sentinels, and a REPLICAOF that names one.
+// omitSentinels omits the sessions and commands of a [Sentinel], and a REPLICAOF that names one.
 func (c Cluster) omitSentinels(lines []*line) {
 	for _, l := range lines {
 		namesSentinel := c.NodeOf(l.server) == Sentinel || c.NodeOf(l.primary(c.Nodes)) == Sentinel
-		if !namesSentinel || !(l.opens || l.runs()) {
-			continue
-		}
-
-		l.omitted = ForSentinel
-		if l.is("SENTINEL") && resp.WordIs(l.args, 1, "FAILOVER") {
-			l.omitted = ForcedFailover
+		if namesSentinel && (l.opens || l.runs()) {
+			l.omitted = ForSentinel
 		}
 	}
 }

@@ -1,6 +1,8 @@
 package paste
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"lockstep/web/text/rediscli"
@@ -12,6 +14,26 @@ func redact(args []string) {
 	for i, arg := range args {
 		args[i] = redactURL(arg)
 	}
+}
+
+// transcribe returns a row that opens l's session or has its command, without the passwords that its own
+// row may have in its arguments, in redis-cli's options or in the shell's variables.
+func (l *line) transcribe() string {
+	if l.opens {
+		host, port, isAddress := splitAddress(l.server)
+		if !isAddress { // it is a node
+			return "redis-cli -h " + l.server
+		}
+		return "redis-cli -h " + host + " -p " + port
+	}
+
+	prompt := cmp.Or(l.server, "redis")
+	if l.database != "" && l.database != firstDatabase {
+		prompt += "[" + l.database + "]"
+	}
+	args := slices.Clone(l.args)
+	redact(args)
+	return prompt + "> " + rediscli.Command(args...)
 }
 
 // redactURL removes the password from a text such as "redis://ana:secret@cache:6379". redis-cli also takes

@@ -48,6 +48,8 @@ type Command struct {
 	Database    string // the number of the database that its prompt shows, or "" if it has no such prompt
 	Connects    bool   // it is the first command of a call of redis-cli
 	Disconnects bool   // that call ends with it
+
+	Printed Printed // the reply that the text shows below it
 }
 
 // IsLocal reports whether c is "clear" or "help", which redis-cli runs without a server.
@@ -72,8 +74,7 @@ const (
 	NoPrompt                            // it is bare, in a text whose commands have prompts
 	CommentedOut                        // its "#" or ">" may be no prompt, because the other commands have none like it
 	RepeatCount                         // it starts with a number, as in "3 INCR n"
-	ForSentinel                         // its server is a sentinel
-	ForcedFailover                      // the same, and it is SENTINEL FAILOVER
+	ForSentinel                         // its server is a sentinel, and the cluster has none
 	NeedsShell                          // it starts another program, or uses the shell's syntax
 	HereDocument                        // it is the input of a shell's command, as after "cat > redis.conf <<EOF"
 	UnsupportedOption                   // an option of redis-cli changes what the command does
@@ -91,6 +92,10 @@ type Paste struct {
 
 	// Unknown lists the servers that need an answer. If there are any, the commands must not run.
 	Unknown []Server
+
+	// Transcript has the sessions and commands again, with their servers' names and without passwords.
+	// Unlike the text, it is safe to store.
+	Transcript []string
 }
 
 // A Server is one that a text names, and that has no node yet.
@@ -114,6 +119,9 @@ func Read(text string, cluster Cluster, from Place) (Paste, *Mistake) {
 		p.add(l, cluster)
 		if l.opens && l.omitted == 0 && l.server == last.server {
 			p.OpenSession = last.server
+		}
+		if l.omitted == 0 && (l.opens || l.args != nil) {
+			p.Transcript = append(p.Transcript, l.transcribe())
 		}
 	}
 	return p, nil
@@ -144,6 +152,7 @@ func (p *Paste) add(l *line, cluster Cluster) {
 		Database:    l.database,
 		Connects:    l.connects,
 		Disconnects: l.form == inShell,
+		Printed:     l.printed,
 	}
 	isSelect := func(c Command) bool { return resp.Is(c.Args, "SELECT") }
 	if l.database == firstDatabase && slices.ContainsFunc(p.Commands, isSelect) {

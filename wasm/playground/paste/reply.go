@@ -3,10 +3,35 @@ package paste
 import (
 	"slices"
 	"strings"
+
+	"lockstep/web/text/rediscli"
 )
 
 // replyTypes start the replies that redis-cli prints with their type, such as "(integer) 1".
 var replyTypes = []string{"(integer)", "(nil)", "(error)", "(empty", "(double)", "(true)", "(false)"}
+
+// Printed is the kind of reply that a text shows for a command.
+type Printed int
+
+// The kinds. The zero Printed means that the text shows no reply.
+const (
+	PrintedValue Printed = iota + 1
+	PrintedError
+)
+
+// printedReply returns the kind of the reply that some rows start with, after any blank ones.
+func printedReply(rows []string) Printed {
+	for len(rows) > 0 && tidy(rows[0]) == "" {
+		rows = rows[1:]
+	}
+	switch {
+	case !isReply(rows):
+		return 0
+	case rediscli.IsError(tidy(rows[0])):
+		return PrintedError
+	}
+	return PrintedValue
+}
 
 // isReply reports whether the first of some rows belongs to a reply, as redis-cli prints it.
 func isReply(rows []string) bool {

@@ -37,6 +37,7 @@ type line struct {
 	connects bool   // as in a [Command]
 	opens    bool   // it starts a session
 	args     []string
+	printed  Printed
 	mistake  *Mistake // in place of args
 	omitted  Reason   // or 0
 	needless []string // the options that its command runs without
@@ -80,6 +81,7 @@ func scan(text string, nodes []string, from Place) (lines []*line, last session,
 		if document := s.readHereDocument(); document != nil {
 			lines = append(lines, document...)
 		} else if l := s.readLine(); l != nil {
+			l.printed = printedReply(s.rows[s.next:])
 			lines = append(lines, l)
 			s.followExit(l)
 		}

@@ -106,6 +106,8 @@ func (l *ledger) hint(start *trace.Event, future []*trace.Event) Hint {
 // usualHint returns the next step of the exercise that fits the cluster.
 func (l *ledger) usualHint(start *trace.Event, future []*trace.Event) Hint {
 	switch {
+	case l.grantedTwice():
+		return Hint{Name: "same-value", Client: l.leader(), TwoHolders: true, StartOver: true, Lesson: lessonOnReleasing}
 	case hasRole(start, trace.RoleSentinel):
 		return l.underSentinel(future)
 	case slices.ContainsFunc(l.state.Nodes, func(n trace.NodeState) bool { return n.Role != trace.RoleMaster }):
@@ -114,6 +116,13 @@ func (l *ledger) usualHint(start *trace.Event, future []*trace.Event) Hint {
 		return l.onOneNode(&l.state.Nodes[0])
 	}
 	return l.byQuorum()
+}
+
+// grantedTwice reports whether the lock has two holders that have used the same value, and so look like one.
+// Among independent nodes, such grants are the votes of one client.
+func (l *ledger) grantedTwice() bool {
+	oneGrantHolds := l.replicated || len(l.state.Nodes) == 1
+	return oneGrantHolds && len(l.grants) == 1 && l.grants[0].replaces > l.now
 }
 
 func (l *ledger) acquire(client, ttl string) [][]string {

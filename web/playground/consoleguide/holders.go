@@ -14,24 +14,38 @@ type Holder struct {
 	HasKey bool       // enough running primaries still have its key
 }
 
-// Holders returns the holders of a key at a time, in the order of their grants. events are those up to then.
-func Holders(events []*trace.Event, key string, now trace.Time) (holders []Holder) {
-	l := newLedger(events[0], key)
-	l.read(events, now)
+// maxSearchedLocks limits the keys that [Holders] tries, because it reads the events again for each.
+const maxSearchedLocks = 8
 
+// Holders returns the holders of a lock at a time, in the order of their grants. Of the locks that have
+// any, it takes the one that a command has used last. events are those up to then.
+func Holders(events []*trace.Event, now trace.Time) (key string, holders []Holder) {
+	keys := lockKeys(events)
+	for _, key := range keys[:min(len(keys), maxSearchedLocks)] {
+		l := newLedger(events[0], key)
+		l.read(events, now)
+		if holders := l.holders(); len(holders) > 0 {
+			return key, holders
+		}
+	}
+	return "", nil
+}
+
+func (l *ledger) holders() (holders []Holder) {
 	needed := l.quorum()
 	if l.replicated {
 		needed = 1
 	}
 
+	beliefs := slices.Concat(l.displaced, l.grants)
 	var seen []string
-	for _, g := range l.grants {
+	for _, g := range beliefs {
 		if slices.Contains(seen, g.client) {
 			continue
 		}
 		seen = append(seen, g.client)
 
-		if ends := l.voteEnds(g.client); len(ends) >= needed {
+		if ends := voteEnds(beliefs, g.client); len(ends) >= needed {
 			holders = append(holders, Holder{Value: g.stored, Until: ends[len(ends)-needed], HasKey: l.keysOf(g.client) >= needed})
 		}
 	}
@@ -39,8 +53,8 @@ func Holders(events []*trace.Event, key string, now trace.Time) (holders []Holde
 }
 
 // voteEnds returns when each of a client's votes expires, earliest first.
-func (l *ledger) voteEnds(client string) (ends []trace.Time) {
-	for _, g := range l.grants {
+func voteEnds(grants []grant, client string) (ends []trace.Time) {
+	for _, g := range grants {
 		if g.client == client && !g.leftOver {
 			ends = append(ends, g.until)
 		}

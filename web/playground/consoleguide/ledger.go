@@ -17,7 +17,8 @@ type grant struct {
 	stored string // that value in the trace, which may quote or shorten it
 	until  trace.Time
 
-	leftOver bool // from an attempt that has failed, so it is no vote
+	leftOver bool       // from an attempt that has failed, so it is no vote
+	replaces trace.Time // when the forgotten grant with the same value expires, or 0 if there was none
 }
 
 // A ledger records what the visitor's commands have done to the lock's key. It compares that key
@@ -29,6 +30,7 @@ type ledger struct {
 	now        trace.Time
 
 	grants        []grant            // neither expired nor released, oldest first
+	displaced     []grant            // a plain SET has replaced their keys, so they count only as beliefs
 	attempts      map[string]attempt // by client
 	refused       string             // the last client that found the key taken
 	refusalStands bool               // another client has had a grant ever since
@@ -101,8 +103,14 @@ func hasRole(start *trace.Event, role string) bool {
 // advance sets the time, and ends the grants that have expired by then.
 func (l *ledger) advance(now trace.Time) {
 	l.now = now
-	l.grants = slices.DeleteFunc(l.grants, func(g grant) bool { return g.until <= now })
+	l.endGrants(func(g grant) bool { return g.until <= now })
 	l.refusalStands = l.refusalStands && slices.ContainsFunc(l.grants, func(g grant) bool { return g.client != l.refused })
+}
+
+// endGrants removes the grants that have ended, whether displaced or not.
+func (l *ledger) endGrants(hasEnded func(grant) bool) {
+	l.grants = slices.DeleteFunc(l.grants, hasEnded)
+	l.displaced = slices.DeleteFunc(l.displaced, hasEnded)
 }
 
 // keyOn returns a copy of the lock's key on a node, or nil if it is missing or has expired.
@@ -152,8 +160,14 @@ func (l *ledger) exec(e *trace.Event, ran [][]string) {
 // recordGrant records that a client's SET NX has created k on a node.
 func (l *ledger) recordGrant(node trace.NodeID, k *trace.HeldKey, client string) {
 	l.recordRequest(client, node, true)
+	granted := grant{node: node, client: client, stored: k.Value, until: l.expiry(node, k)}
+	for _, g := range l.grants {
+		if l.sameNode(g.node, node) && g.client == client {
+			granted.replaces = g.until
+		}
+	}
 	l.revoke(node, client) // a node that has restarted still counts once
-	l.grants = append(l.grants, grant{node: node, client: client, stored: k.Value, until: l.expiry(node, k)})
+	l.grants = append(l.grants, granted)
 
 	delete(l.overwrites, node)
 	l.deleted = nil
@@ -162,17 +176,24 @@ func (l *ledger) recordGrant(node trace.NodeID, k *trace.HeldKey, client string)
 // recordUnguardedChange records that another command than SET NX has changed the key to k, or has removed
 // it if k is nil. Either ends the grant that the key stood for, if any.
 func (l *ledger) recordUnguardedChange(e *trace.Event, k *trace.HeldKey, ended *grant) {
+	// A transaction or a script may have checked the owner, so only the command itself is judged.
+	value, isPlainSet := plainSetValue(e.Cmd)
+	overwrites := isPlainSet && k != nil
+
 	holder := ""
 	if ended != nil {
 		holder = ended.client
 		l.endAttempt(holder)
+		lost := *ended // revoke moves the grants
 		l.revoke(e.Node, holder)
+		if overwrites {
+			l.displaced = append(l.displaced, lost)
+		}
 	}
 
-	// A transaction or a script may have checked the owner, so only the command itself is judged.
 	delete(l.overwrites, e.Node)
 	l.deleted = nil
-	if value, ok := plainSetValue(e.Cmd); ok && k != nil {
+	if overwrites {
 		l.overwrites[e.Node] = overwrite{stored: k.Value, client: value, holder: holder}
 	}
 	if ended != nil && isPlainDelete(e.Cmd) {
@@ -208,7 +229,7 @@ func isRead(cmd []string) bool { return (&run.Action{Verb: run.Command, Args: cm
 func (l *ledger) endForgottenGrants(node trace.NodeID, commands [][]string) {
 	k := l.keyOn(node)
 	for _, cmd := range commands {
-		l.grants = slices.DeleteFunc(l.grants, func(g grant) bool {
+		l.endGrants(func(g grant) bool {
 			lost := l.sameNode(g.node, node) && (k == nil || k.Value != g.stored)
 			byClient := l.namesClient(cmd, g.client) || (!resp.RunsScript(cmd) && k == nil)
 			return lost && byClient && !isRead(cmd)
@@ -233,7 +254,7 @@ func (l *ledger) namesClient(cmd []string, client string) bool {
 }
 
 func (l *ledger) revoke(node trace.NodeID, client string) {
-	l.grants = slices.DeleteFunc(l.grants, func(g grant) bool { return l.sameNode(g.node, node) && g.client == client })
+	l.endGrants(func(g grant) bool { return l.sameNode(g.node, node) && g.client == client })
 }
 
 func (l *ledger) sameNode(a, b trace.NodeID) bool { return l.replicated || a == b }

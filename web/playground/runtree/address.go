@@ -5,11 +5,10 @@ import "slices"
 // An Address records which server the console's user means by a name in a tutorial.
 type Address struct {
 	Name string // such as "127.0.0.1:6380", "redis-replica:6379" or the label "master"
-	Node int    // an index among the Redis nodes, or [Sentinel]. A link may have one that the run lacks.
-}
+	Node int    // an index among the Redis nodes, or among the sentinels. A link may have one that the run lacks.
 
-// Sentinel is the Node of a sentinel's address.
-const Sentinel = -1
+	Sentinel bool
+}
 
 // Addresses returns the console's addresses, oldest first. The caller must not modify them.
 func (t *Tree) Addresses() []Address { return t.state.addresses }

@@ -13,7 +13,7 @@ import (
 //	n=I.NAME    the name of branch I, in base64
 //	p=I         the current branch, unless it is the first
 //	b=I.ADDRESS an address of Redis node I in the console, in base64
-//	s=ADDRESS   an address of a sentinel in the console, in base64
+//	s=I.ADDRESS the same for sentinel I; s=ADDRESS means the first
 //	c=I         the branch to compare with
 //	t=N         the time, in simulated microseconds
 //	h=N         the number of applied events
@@ -89,11 +89,11 @@ func (s *snapshot) append(b []byte) []byte {
 		b = appendNumber(b, keyCurrent, s.current)
 	}
 	for _, a := range s.addresses {
-		if a.Node == Sentinel {
-			b = appendKey(b, keySentinel)
-		} else {
-			b = append(appendNumber(b, keyAddress, a.Node), '.')
+		key := keyAddress
+		if a.Sentinel {
+			key = keySentinel
 		}
+		b = append(appendNumber(b, key, a.Node), '.')
 		b = run.AppendBase64(b, []byte(a.Name))
 	}
 	return b

@@ -44,7 +44,7 @@ func drawChange(t *rapid.T, tree *Tree) {
 		tree.Delete(i)
 	case "addresses":
 		name := rapid.SampledFrom([]string{"a:6379", "[::1]:6380", "master"}).Draw(t, "name")
-		tree.SetAddress(Address{Name: name, Node: rapid.IntRange(Sentinel, 1).Draw(t, "node")})
+		tree.SetAddress(Address{Name: name, Node: rapid.IntRange(0, 2).Draw(t, "node"), Sentinel: rapid.Bool().Draw(t, "sentinel")})
 	case "no addresses":
 		tree.ClearAddresses()
 	case "undo":

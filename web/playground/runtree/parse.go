@@ -74,9 +74,12 @@ func (p *parser) field(key, value string) (err error) {
 	case keyCurrent:
 		p.tree.state.current, err = number(value, maxBranches-1)
 	case keyAddress:
-		return p.nodeAddress(value)
+		return p.address(value, false)
 	case keySentinel:
-		return p.address(Sentinel, value)
+		if !strings.Contains(value, ".") { // an earlier release did not ask which sentinel
+			value = "0." + value
+		}
+		return p.address(value, true)
 	case keyCompared:
 		p.view.Compared, err = number(value, maxBranches-1)
 	case keyAt:
@@ -178,23 +181,20 @@ func (p *parser) name(value string) error {
 	return nil
 }
 
-// nodeAddress parses I.ADDRESS.
-func (p *parser) nodeAddress(value string) error {
+// address parses I.ADDRESS.
+func (p *parser) address(value string, isSentinel bool) error {
 	index, text, _ := strings.Cut(value, ".")
 	node, err := number(index, maxAddresses-1)
 	if err != nil {
 		return err
 	}
-	return p.address(node, text)
-}
 
-func (p *parser) address(node int, text string) error {
 	name, ok := run.DecodeBase64(text)
 	if !ok || len(p.tree.state.addresses) == maxAddresses {
 		return ErrDamaged
 	}
 	if isNamed := len(name) > 0 && string(name) != unnamed; isNamed {
-		p.tree.state.setAddress(Address{Name: string(name), Node: node})
+		p.tree.state.setAddress(Address{Name: string(name), Node: node, Sentinel: isSentinel})
 	}
 	return nil
 }
