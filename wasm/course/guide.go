@@ -78,7 +78,8 @@ func (s *Scene) beginGuide() {
 // captionTime returns the time that the caption describes. During a step, the caption waits for its event.
 func (s *Scene) captionTime() trace.Time {
 	p := s.figure.Player()
-	if t, ok := p.Destination(); ok && !p.Moment().Arriving(t) {
+	if p.Underway() {
+		t, _ := p.Destination()
 		return min(p.Reached(), t-1)
 	}
 	return s.position()

@@ -248,8 +248,7 @@ func (f *figure) markProgress() {
 		}
 	}
 
-	to, stepping := p.Destination()
-	underway := stepping && step == "" && !p.Moment().Arriving(to)
+	underway := step == "" && p.Underway()
 	if underway != f.underway {
 		f.underway = underway
 		f.page.changes.flag(f.parts[figures.Root], "data-underway", underway)

@@ -61,7 +61,7 @@ func (t *Tour) Frame() State {
 	}
 
 	step := t.step
-	if step > 0 && t.Ready() && !t.playhead().Moment().Arriving(t.stopTime()) {
+	if step > 0 && t.Ready() && !t.captionDue() {
 		step-- // a caption waits for its event
 	}
 	return State{
@@ -145,6 +145,12 @@ func (t *Tour) animate() {
 func (t *Tour) playhead() *player.Player { return t.runs[t.run].Player }
 func (t *Tour) stopTime() trace.Time     { return t.runs[t.run].Stops[t.step] }
 func (t *Tour) lastStep() int            { return len(t.runs[t.run].Stops) - 1 }
+
+// captionDue reports whether the current stop's caption has appeared. That stop must not be the first.
+func (t *Tour) captionDue() bool {
+	m := t.playhead().Moment()
+	return m.Arriving(m.Script.PositionOf(t.runs[t.run].Stops[t.step-1]), t.stopTime())
+}
 
 // arrived reports whether the playhead has reached the current stop.
 func (t *Tour) arrived() bool { return t.playhead().Reached() >= t.stopTime() }

@@ -147,9 +147,9 @@ func TestStepperShowsItsProgress(t *testing.T) {
 	g.pressStep(3)
 	g.waitShown(".step-progress", "3 of 17")
 	g.enterOn(targetSelector("node:n3"))
-	g.waitShown(".step-progress", "4 of 26")
+	g.waitShown(".step-progress", "4 of 34")
 	g.press(kb.End)
-	g.waitShown(".step-progress", "26 of 26")
+	g.waitShown(".step-progress", "34 of 34")
 	g.wait(`document.querySelector(".step-progress progress").position === 1`)
 }
 

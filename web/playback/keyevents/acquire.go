@@ -26,9 +26,10 @@ type client struct {
 // An attempt is one try to acquire a lock. Its beat has the request as a lead, "B asks for the lock",
 // and the outcome as a result, "Redis refuses".
 type attempt struct {
-	open        bool // it is under way
-	opens       int  // index of its first request
-	interrupted bool // another beat, such as that of a crash, has used its lead
+	open        bool  // it is under way
+	opens       int   // index of its first request
+	interrupted bool  // another beat, such as that of a crash, has used its lead
+	race        *race // of which it is part; nil in a shop
 
 	granted  int    // replies that grant the lock
 	refused  int    // other replies
@@ -64,6 +65,8 @@ func (s *story) attemptLead(who string) lead {
 	switch {
 	case !c.open:
 		return lead{s.about(who, text), s.index}
+	case c.races() && !c.interrupted:
+		return s.raceLead(who)
 	case c.interrupted:
 		text = say("awaits")
 	case c.stepwise:
@@ -100,7 +103,7 @@ func (s *story) send(e *trace.Event) {
 	switch e.Purpose {
 	case trace.ToAcquire:
 		if c := s.client(e.From); !c.open {
-			c.attempt = attempt{open: true, opens: s.index}
+			c.attempt = attempt{open: true, opens: s.index, race: s.joinRace(e)}
 		}
 	case trace.ToExtend:
 		s.client(e.From).renewal = s.index
@@ -237,8 +240,11 @@ func (s *story) whyFailed(c *client, e *trace.Event) Sentence {
 
 // refuse ends a client's attempt, and tells why it failed.
 func (s *story) refuse(who string, why Sentence) {
-	s.tellAfter(s.attemptLead(who), Refused, who, why)
 	c := s.client(who)
+	if c.open && c.races() && why.key != "few-votes" { // only that reason names its client
+		why = say("fails.named")
+	}
+	s.tellAfter(s.attemptLead(who), Refused, who, why)
 	c.open = false
 	c.waiting = true
 }

@@ -103,6 +103,7 @@ type story struct {
 	clients    map[string]*client
 	awaited    map[string]*trace.Event // the Send events of acquisition replies and promotions in flight, by message
 	lostHolder map[string]string       // by crashed node, the holder whose key it lost
+	race       *race                   // the latest one, or nil
 	election   int                     // index of the request for votes in progress, or noElection
 
 	// What has been told.

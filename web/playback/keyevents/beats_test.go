@@ -52,6 +52,8 @@ func TestStories(t *testing.T) {
 	for scenario, want := range map[string]string{
 		"failover": "A asks for the lock. A gets it. | n1 crashes. The copy of A’s key is lost. | The sentinels vote. n2 takes over, without A’s lock. | " +
 			"B asks for the lock. B gets it, but A has not finished. | B sells one. 0 left. | A sells one. That item was already sold.",
+		"split-vote":            "A, B and C ask for the lock. No quorum: A needs 3 votes and has 2.",
+		"clock-jump":            "ahead, so A’s key expires there. | A partition",
 		"watchdog":              "A renews its lock. Its TTL starts over. | B asks for the lock. Redis refuses. | B gives up.",
 		"habit-absolute-expiry": "A’s key has already expired when it arrives.",
 		"two-permits":           "C asks for a permit. Redis refuses.",

@@ -160,6 +160,9 @@ func (s *story) expire(e *trace.Event) {
 		return
 	}
 
+	if s.joinClockJump(e, who) {
+		return
+	}
 	if c.UsesQuorum() {
 		if clockIsOff := n.Clock.At(e.T) != trace.Local(e.T); relies && clockIsOff {
 			s.tell(Expired, who, say("expires.on", "node", string(n.ID)))
@@ -180,6 +183,27 @@ func (s *story) expire(e *trace.Event) {
 	default:
 		s.tell(Expired, who, say("expires.key"))
 	}
+}
+
+// joinClockJump adds the expiry of a client's key to the last beat, if that tells the jump of the node's
+// clock that has caused it. It reports whether it did.
+func (s *story) joinClockJump(expiry *trace.Event, owner string) bool {
+	last := s.lastBeat()
+	if last == nil || last.Result.key != "fault.clock.ahead" || !ExpiresByJump(s.events[last.Event], expiry) {
+		return false
+	}
+
+	s.noteTopic(Expired, owner, "")
+	last.Result.key += ".expires"
+	last.Result.args = append(last.Result.args, "with", owner)
+	return true
+}
+
+// ExpiresByJump reports whether one event is a fault of a node's clock, and the other a key's expiry on that
+// node in the same instant.
+func ExpiresByJump(fault, expiry *trace.Event) bool {
+	isJump := fault.Kind == trace.Fault && fault.What == trace.WhatClock
+	return isJump && expiry.Kind == trace.Expire && expiry.T == fault.T && string(expiry.Node) == fault.Who
 }
 
 // expiresEverywhere reports whether a client's key expires on all of its nodes at about the time of e.

@@ -3,7 +3,7 @@ package keyevents
 import "lockstep/sim/trace"
 
 // step tells the phases of a run's first Redlock attempt as the algorithm's five steps. The second
-// is the lead of the third.
+// is the lead of the third. An attempt in a race has no steps, because the picture shows several at once.
 func (s *story) step(c *client, e *trace.Event) {
 	info := s.clientState(e.Who)
 	if info == nil || s.live || s.shop != nil {
@@ -12,7 +12,7 @@ func (s *story) step(c *client, e *trace.Event) {
 
 	if e.Phase == trace.PhaseReadClock {
 		plainRedlock := info.Lock == trace.LockRedlock && info.Profile == "" && len(info.Nodes) > 1
-		c.stepwise = plainRedlock && !s.stepsBegun
+		c.stepwise = plainRedlock && !s.stepsBegun && !s.beginsWithRival(e)
 		s.stepsBegun = true
 	}
 	if !c.stepwise {

@@ -68,9 +68,15 @@ func (m Moment) Recent() []Cue {
 	return slices.DeleteFunc(cues, func(c Cue) bool { return m.Settled(c.At) })
 }
 
-// Arriving reports whether the last event before time t has just appeared, so that a caption for t
-// gives nothing away.
-func (m Moment) Arriving(t trace.Time) bool {
+// Arriving reports whether an author's caption is due, on the way from a position to its stop at time t.
+func (m Moment) Arriving(from walltime.Span, t trace.Time) bool {
+	if m.Telling == ByAuthorWithSteps && m.tellsStepsUntil(t) {
+		return false
+	}
+	if subject, ok := m.Script.subject(from, t); ok {
+		return m.Happened > subject
+	}
+
 	for _, c := range m.Script.Cues[m.Happened:] {
 		if c.T > t {
 			break
@@ -79,13 +85,17 @@ func (m Moment) Arriving(t trace.Time) bool {
 			return false
 		}
 	}
-
-	caption := m.Caption()
-	tellsStep := m.Telling == ByAuthorWithSteps && caption.Kind == keyevents.Step
-	if tellsStep && (m.Still || m.At < caption.Until) {
-		return false
-	}
 	return m.Script.Between(m.At, m.Script.PositionOf(t), ByAuthor) <= longestRest
+}
+
+// tellsStepsUntil reports whether one of Redlock's steps is being read, or has yet to be told before time t.
+func (m Moment) tellsStepsUntil(t trace.Time) bool {
+	if current := m.Caption(); current.Kind == keyevents.Step && (m.Still || m.At < current.Until) {
+		return true
+	}
+	return slices.ContainsFunc(m.Script.Captions, func(c Caption) bool {
+		return c.Kind == keyevents.Step && c.Event >= m.Happened && m.Script.Cues[c.Event].T <= t
+	})
 }
 
 // StepLimit returns how long the way from one caption to the next may take. Only charts are hurried.

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/sim/analysis/livereading"
 	"lockstep/sim/trace"
+	"lockstep/web/playback/keyevents"
 	"lockstep/web/playback/walltime"
 	"lockstep/web/playground/shop"
 )
@@ -108,6 +109,9 @@ func pace(start *trace.State, order []*item) {
 		}
 	}
 
+	if len(order) > 0 && order[0].Kind == trace.Send {
+		p.free = tolerance // the caption of a fault that sets up the run precedes its first message
+	}
 	for _, it := range order {
 		p.add(it)
 	}
@@ -173,6 +177,8 @@ func (p *pacer) place(it *item) walltime.Span {
 		p.previous.at = it.at // the state changes with the effect
 	case it.wait == 0 && it.Kind == trace.Violation:
 		it.at = p.previous.at // a violation appears with its cause
+	case keyevents.ExpiresByJump(p.previous.Event, it.Event):
+		it.at = p.previous.at
 	case p.continuesSeries(it):
 		it.at = p.previous.at + fanGap
 	default:

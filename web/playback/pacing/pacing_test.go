@@ -10,15 +10,13 @@ import (
 	"lockstep/sim/causality"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
-	"lockstep/sim/world"
+	"lockstep/web/playback/keyevents"
 	"lockstep/web/playback/walltime"
 )
 
 func script(t *testing.T, scenario string, seed uint64) *Script {
 	t.Helper()
-	engine := world.NewEngine()
-	defer engine.Close()
-	events, err := coursetest.Library(t).Play(engine, &run.Run{Scenario: scenario, Seed: seed}, 0)
+	events, err := coursetest.Player(t)(&run.Run{Scenario: scenario, Seed: seed})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -128,6 +126,9 @@ func checkRests(t *testing.T, s *Script) {
 		}
 		for _, next := range shown[i+1:] {
 			independent := slices.Contains([]trace.Kind{trace.Hold, trace.Expire, trace.Fault, trace.End}, next.Kind)
+			if keyevents.ExpiresByJump(c.Event, next.Event) {
+				continue // see TestAClockJumpAppearsWithItsExpiry
+			}
 			if independent && next.Kind != c.Kind && next.At < rested {
 				t.Errorf("%v %d is during the rest after %v %d", next.Kind, next.Seq, c.Kind, c.Seq)
 			}
@@ -191,18 +192,6 @@ func TestALiveSessionShowsOnlyWhatItObserved(t *testing.T) {
 	}
 	if got := story(New(origin, events)); strings.Contains(got, "!") || !strings.Contains(got, "vote") {
 		t.Errorf("got %s", got)
-	}
-}
-
-func TestACaptionWaitsForItsEvent(t *testing.T) {
-	s := script(t, "numbered-writer", 0)
-	expiry := s.Cues[slices.IndexFunc(s.Cues, func(c Cue) bool { return c.Kind == trace.Expire })]
-	stop := expiry.T.Add(50 * trace.Millisecond)
-	if (Moment{Script: s, At: expiry.At - 1, Happened: expiry.Seq}).Arriving(stop) {
-		t.Error("the caption is due before the key expires")
-	}
-	if !(Moment{Script: s, At: expiry.At, Happened: expiry.Seq + 1}).Arriving(stop) {
-		t.Error("the caption is not due when the key expires")
 	}
 }
 

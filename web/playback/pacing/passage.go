@@ -3,15 +3,15 @@ package pacing
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"lockstep/sim/trace"
 	"lockstep/web/playback/keyevents"
 	"lockstep/web/playback/walltime"
 )
 
-// A Passage is the playback from one of an author's stops to the next. The next stop's caption describes
-// what happens last, such as B's acquisition. The routine messages before that play faster, and so does
-// the time after each. A nil Passage hurries nothing.
+// A Passage is the playback from one of an author's stops to the next. The routine messages before its last
+// exchange play faster, and so does the time after each. A nil Passage hurries nothing.
 type Passage struct {
 	quick []span // the periods that play faster, in order
 }
@@ -75,6 +75,43 @@ func (p *Passage) Stretch(at, d walltime.Span) walltime.Span {
 	return d
 }
 
+// subject returns the index of the cue with which an author's caption appears, in the passage from a position
+// to the stop at time t. That is the passage's first main event: "B acquires the lock and charges" comes with
+// the acquisition. But a caption must not give away whether a write does damage or is rejected, which is what
+// predictions ask, so it waits for such an outcome.
+//
+// It reports false if the passage has neither, as when it only shows a vote arrive.
+func (s *Script) subject(from walltime.Span, t trace.Time) (index int, ok bool) {
+	if s.charted {
+		return 0, false
+	}
+	first := sort.Search(len(s.Cues), func(i int) bool { return s.Cues[i].Position > from })
+	end := sort.Search(len(s.Cues), func(i int) bool { return s.Cues[i].T > t })
+
+	for _, c := range slices.Backward(s.Captions) {
+		isOutcome := c.Kind == keyevents.Damage || c.Kind == keyevents.Rejected
+		if isOutcome && first <= c.Event && c.Event < end {
+			return c.Event, true
+		}
+	}
+
+	// A refusal or a suspicion is often only the way to a main event, and then goes unmentioned.
+	for _, kinds := range [...][]trace.Kind{mainKinds, lesserKinds} {
+		for i := first; i < end; i++ {
+			if c := s.Cues[i]; c.Shown && slices.Contains(kinds, c.Kind) {
+				return i, true
+			}
+		}
+	}
+	return 0, false
+}
+
+// The kinds of event that an author's caption describes.
+var (
+	mainKinds   = []trace.Kind{trace.Hold, trace.Write, trace.Lost, trace.Expire, trace.Fault, trace.Heal, trace.Promote}
+	lesserKinds = []trace.Kind{trace.Decide, trace.SDown, trace.Demote}
+)
+
 // minRest is how long a caption shows before anything moves again.
 const minRest = 1200 * ms
 
@@ -96,18 +133,30 @@ func (s *Script) RestAt(stops []trace.Time, i int, caption string) walltime.Span
 // passageTimes returns how long a passage plays before its caption appears, and after.
 func (s *Script) passageTimes(from, to trace.Time) (before, after walltime.Span) {
 	start, end := s.PositionOf(from), s.PositionOf(to)
-	whole := s.Between(start, end, ByAuthor)
+	passage := s.Passage(start, end)
+	whole := s.playingTime(passage, start, end)
 
-	after = min(whole, longestRest)
+	if subject, ok := s.subject(start, to); ok {
+		after = s.playingTime(passage, s.Cues[subject].Position, end)
+		return whole - after, after
+	}
+
+	after = min(s.Between(start, end, ByAuthor), longestRest)
 	for _, c := range s.Cues {
 		if c.Shown && c.T <= to {
 			after = min(after, s.Between(c.Position, end, ByAuthor))
 		}
 	}
-
-	for _, q := range s.Passage(start, end).quick {
-		hurried := s.Between(max(q.from, start), q.to, ByAuthor)
-		whole -= hurried * (FlightTime - quickFlight) / FlightTime
-	}
 	return min(whole, Moment{Script: s}.StepLimit()) - after, after
+}
+
+// playingTime returns how long a passage takes between two of its positions.
+func (s *Script) playingTime(p *Passage, from, to walltime.Span) walltime.Span {
+	d := s.Between(from, to, ByAuthor)
+	for _, q := range p.quick {
+		if start := max(q.from, from); start < q.to {
+			d -= s.Between(start, q.to, ByAuthor) * (FlightTime - quickFlight) / FlightTime
+		}
+	}
+	return d
 }

@@ -26,8 +26,8 @@ const tolerance = ms
 // is still being read. For example, a caption that takes 2 s to read, 1.5 s before the next, adds a wait
 // of 0.5 s.
 //
-// A message must not freeze in midair, so the script waits only between movements. The beats of one
-// movement take turns after it.
+// A message must not freeze in midair, so the script waits only while none is flying. Beats that fall
+// within one flight take turns after it.
 func (s *Script) caption(told []keyevents.Beat, items []*item) {
 	c := captioner{
 		script:     s,
@@ -69,7 +69,7 @@ func (c *captioner) add(beat keyevents.Beat) {
 	if c.last.Quick || beat.Interrupts { // routine gives way to news at once
 		c.last.Until = min(c.last.Until, max(s.delayed(lead), c.last.At+4*tolerance))
 	}
-	c.waitForLast(lead, move)
+	c.waitForLast(lead, result, move)
 
 	next := Caption{Beat: beat, From: max(s.delayed(lead), c.last.Until)}
 	next.At = max(s.delayed(result), next.From)
@@ -106,8 +106,9 @@ func (c *captioner) leadPosition(beat keyevents.Beat, result walltime.Span, move
 }
 
 // waitForLast makes time to read the last caption. The wait precedes the movement of the next lead, or
-// else that of the next result, provided that the movement begins after the last caption's result.
-func (c *captioner) waitForLast(lead walltime.Span, resultMove span) {
+// else that of the next result, provided that the movement begins after the last caption's result. Failing
+// that, it precedes the result itself.
+func (c *captioner) waitForLast(lead, result walltime.Span, resultMove span) {
 	s := c.script
 	leadMove := movementAt(c.movements, lead)
 	switch {
@@ -115,7 +116,23 @@ func (c *captioner) waitForLast(lead walltime.Span, resultMove span) {
 		s.waitBefore(leadMove.from, c.last.Until-s.delayed(lead), c.last.Kind)
 	case resultMove.from > c.lastResult:
 		s.waitBefore(resultMove.from, c.last.Until-s.delayed(resultMove.from), c.last.Kind)
+	case result > c.lastResult && !s.isFlying(result):
+		s.waitBefore(result, c.last.Until-s.delayed(result), c.last.Kind)
 	}
+}
+
+// isFlying reports whether a message is moving, or is being checked by a guard, at a position. One that
+// waits halfway is not.
+func (s *Script) isFlying(at walltime.Span) bool {
+	return slices.ContainsFunc(s.Flights, func(f *Flight) bool {
+		end := f.End
+		if f.Decided != Never {
+			end = max(end, f.Decided)
+		}
+		leaves := f.Start < at && at <= f.Start+f.Takes()
+		arrives := f.End-f.Takes() < at && at <= end
+		return leaves || arrives
+	})
 }
 
 // finish makes time to read the final caption before the End event, or after it if that is what it describes.

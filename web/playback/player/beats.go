@@ -24,7 +24,7 @@ func (p *Player) Caption(v keyevents.Voice) string {
 		c := m.Caption()
 		return v.Say(c.Lead, c.Result)
 	}
-	if t, ok := p.Destination(); ok && !m.Arriving(t) {
+	if p.Underway() {
 		m.Still = false // the words go on, even if reduced motion stops the picture
 		return v.Say(m.Underway())
 	}

@@ -8,6 +8,7 @@ import (
 
 // animation is a PlayTo in progress. It ends when playback stops or the playhead is moved.
 type animation struct {
+	from    walltime.Span
 	to      trace.Time
 	beat    walltime.Span   // for PlayToBeat, the exact destination; otherwise 0
 	passage *pacing.Passage // nil unless it leads to an author's stop
@@ -34,6 +35,7 @@ func (p *Player) PlayTo(t trace.Time, limit walltime.Span) {
 func (p *Player) animate(a animation, to, limit walltime.Span) {
 	p.startPlaying()
 	p.animation = a
+	p.animation.from = p.at
 	p.animation.speed = Normal
 	takes := p.script.Between(p.at, to, p.skipping())
 	p.animation.speed = max(Normal, int(takes*Normal/max(limit, 1))+1)
@@ -53,6 +55,12 @@ func (p *Player) skipping() pacing.Telling {
 // Destination returns the target of the PlayTo in progress, if there is one.
 func (p *Player) Destination() (trace.Time, bool) {
 	return p.animation.to, p.playing && p.animation.speed > 0
+}
+
+// Underway reports whether a PlayTo is in progress, and the caption of its target is not due yet.
+func (p *Player) Underway() bool {
+	t, ok := p.Destination()
+	return ok && !p.captionMoment().Arriving(p.animation.from, t)
 }
 
 // stopAtDestination ends the animation if the playhead has reached its destination.

@@ -40,6 +40,9 @@ func (b *builder) addBeat(beat *pacing.Caption, e *trace.Event) {
 	case keyevents.Fault, keyevents.Healed:
 		w.Lead = ""
 		w.Opens = e.Seq
+		if e.What == trace.WhatClock {
+			w.Seq = b.lastExpiry(e)
+		}
 	case keyevents.Expired:
 		w.Lead = ""
 		w.Opens = e.Seq

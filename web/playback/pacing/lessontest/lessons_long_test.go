@@ -92,7 +92,7 @@ func playTo(p *player.Player, stop trace.Time) (caption, arrival walltime.Span) 
 	const frame = 5 * walltime.Millisecond
 	for p.PlayTo(stop, pacing.Never); p.Playing(); p.Tick(frame) {
 		arrival += frame
-		if !p.Moment().Arriving(stop) {
+		if p.Underway() {
 			caption = arrival
 		}
 	}
