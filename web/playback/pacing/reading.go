@@ -30,10 +30,11 @@ const tolerance = ms
 // within one flight take turns after it.
 func (s *Script) caption(told []keyevents.Beat, items []*item) {
 	c := captioner{
-		script:     s,
-		movements:  movements(items),
-		departures: make(map[int]walltime.Span, len(s.Flights)),
-		lastResult: -1,
+		script:      s,
+		movements:   movements(items),
+		departures:  make(map[int]walltime.Span, len(s.Flights)),
+		hasReadings: slices.ContainsFunc(items, func(it *item) bool { return it.observed }),
+		lastResult:  -1,
 	}
 	for _, f := range s.Flights {
 		if f.Seq > 0 {
@@ -51,9 +52,10 @@ func (s *Script) caption(told []keyevents.Beat, items []*item) {
 // A captioner adds captions and waits to a script. Until insertWaits, the positions of cues and flights
 // do not include the waits, and [Script.delayed] converts them. A Caption's times do include them.
 type captioner struct {
-	script     *Script
-	movements  []span
-	departures map[int]walltime.Span // of the flights, by the Seq of their Send event
+	script      *Script
+	movements   []span
+	departures  map[int]walltime.Span // of the flights, by the Seq of their Send event
+	hasReadings bool                  // a live session has read changes from its servers, which must appear without delay
 
 	last       Caption
 	lastResult walltime.Span // the position of the last caption's event, or -1
@@ -116,7 +118,7 @@ func (c *captioner) waitForLast(lead, result walltime.Span, resultMove span) {
 		s.waitBefore(leadMove.from, c.last.Until-s.delayed(lead), c.last.Kind)
 	case resultMove.from > c.lastResult:
 		s.waitBefore(resultMove.from, c.last.Until-s.delayed(resultMove.from), c.last.Kind)
-	case result > c.lastResult && !s.isFlying(result):
+	case result > c.lastResult && !c.hasReadings && !s.isFlying(result):
 		s.waitBefore(result, c.last.Until-s.delayed(result), c.last.Kind)
 	}
 }
