@@ -1,5 +1,7 @@
 panel.title: "Your lock"
 panel.rows: "What breaks it"
+panel.rows.other: "What else breaks it"
+panel.invitation: "Or try a fault"
 panel.pending: "Testing…"
 panel.failed: "The server did not reply, so this lock has not been tested."
 panel.kept: "The results shown are still for the previous value, {value}."

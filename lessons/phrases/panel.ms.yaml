@@ -1,5 +1,7 @@
 panel.title: "Kunci anda"
 panel.rows: "Punca ia gagal"
+panel.rows.other: "Punca lain"
+panel.invitation: "Atau cuba satu kegagalan"
 panel.pending: "Sedang diuji…"
 panel.failed: "Pelayan tidak membalas, jadi kunci ini belum diuji."
 panel.kept: "Keputusan masih berdasarkan {value}."

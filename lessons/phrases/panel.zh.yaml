@@ -1,5 +1,7 @@
 panel.title: "你的锁"
 panel.rows: "何时会失效"
+panel.rows.other: "其他失效情形"
+panel.invitation: "或者试一种故障"
 panel.pending: "测试中…"
 panel.failed: "服务器没有响应，这把锁尚未测试。"
 panel.kept: "当前结果对应的仍是 {value}。"

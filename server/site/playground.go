@@ -93,12 +93,12 @@ func (pp *playgroundPages) addPicker(v *playgroundData, spec *stageSpec) {
 		v.Title = v.Say("play") + " · Lockstep"
 		v.Description = v.Say("play.lede")
 	}
-	if spec.query.title != "" {
+	if spec.query.namesLock() {
 		v.Description = v.Say("address.description")
 	}
 
 	v.setPreview(".playground", "/playground")
-	if v.Stage.Panel != nil && spec.query.title != "" {
+	if v.Stage.Panel != nil && spec.query.namesLock() {
 		v.Preview.Title = spec.query.title
 		v.Preview.Path = "preview/" + v.Lang + "/lock.png?run=" + spec.query.link
 	}

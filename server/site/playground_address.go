@@ -26,6 +26,9 @@ type addressNotes struct {
 	ignored string // a line that names the keys that were not used
 }
 
+// namesLock reports whether the query has a key that the panel reads.
+func (n addressNotes) namesLock() bool { return n.title != "" }
+
 // key returns the part of a page's cache key that tells different queries apart.
 func (n addressNotes) key() string {
 	if n == (addressNotes{}) {

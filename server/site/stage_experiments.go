@@ -45,8 +45,10 @@ func (b *StageBuilder) addPlaygroundControls(stage *stageView, spec *stageSpec, 
 	}
 	if isBuiltinShop(stage.Scenario, &events[0]) {
 		stage.Shop = shop.Sentinel
-		stage.Autoplay = false // the viewer opens the shop itself
 	}
+
+	// The viewer opens the shop itself, and a lock in the address opens with its result.
+	stage.Autoplay = spec.simple && stage.isScenario() && !spec.query.namesLock()
 
 	stage.removeFields(stage.hasOwnControl)
 	return nil

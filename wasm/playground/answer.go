@@ -138,12 +138,15 @@ func (l *loadedRun) failsUntouched() bool {
 	return untouchedShop && l.verdict != nil && l.verdict.Verdict != trace.VerdictOK
 }
 
-// answerPosition returns the playhead position at which the answer is due. That is where the last
-// beat at the time of its event ends or, without such a beat, where that time is drawn.
+// answerPosition returns the playhead position at which the answer is due.
 func (l *loadedRun) answerPosition() walltime.Span {
-	script := l.player.Moment().Script
-	t := l.events[l.answer.Seq].T
+	return l.restingPosition(l.events[l.answer.Seq].T)
+}
 
+// restingPosition returns the playhead position at which the events at time t have been shown. That is
+// where the last beat at that time ends or, without such a beat, where that time is drawn.
+func (l *loadedRun) restingPosition(t trace.Time) walltime.Span {
+	script := l.player.Moment().Script
 	position := min(script.PositionOf(t), l.player.Length())
 	for i := range script.Captions {
 		if c := &script.Captions[i]; l.events[c.Event].T == t {

@@ -14,7 +14,7 @@ func (m earlyMove) waiting() bool { return m.name != "" }
 // slider, or a choice in the lock panel.
 func isMove(command string) bool {
 	switch command {
-	case "tap", "card", "adjust", "lock", "row":
+	case "tap", "card", "adjust", "lock", "linked-lock", "row":
 		return true
 	}
 	return false

@@ -76,7 +76,7 @@ type fakeView struct {
 }
 
 func newFakeView() *fakeView {
-	return &fakeView{missing: []Part{StepCaption, SteppedRuns}, text: map[Part]string{}, attr: map[Part]map[string]string{}, html: map[Part]string{}, value: map[Part]string{}, width: 900}
+	return &fakeView{missing: []Part{StepCaption, SteppedRuns, Captions}, text: map[Part]string{}, attr: map[Part]map[string]string{}, html: map[Part]string{}, value: map[Part]string{}, width: 900}
 }
 
 func (v *fakeView) Has(p Part) bool                { return !slices.Contains(v.missing, p) }

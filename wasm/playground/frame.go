@@ -79,10 +79,12 @@ func (s *Stage) updateMode() {
 		s.updateShop()
 	default:
 		s.shopPanel.clear()
+		s.verdict.stopAtHarm()
 		s.verdict.drawProgress()
 		s.answer.update()
 		s.experiments.draw()
 		s.faultList.draw()
+		s.scenario.draw()
 	}
 }
 

@@ -74,16 +74,35 @@ func TestAnUntouchedShopWaitsWhereItsHintApplies(t *testing.T) {
 	}
 }
 
-func TestASharedShopPlaysFromBeforeItsFault(t *testing.T) {
+func TestAShopsLinkWithoutAMomentPlaysFromBeforeItsFault(t *testing.T) {
 	r := openShop(t, 8*walltime.Second)
 	r.s.Do("tap", "node:n1")
 	r.watch("without B’s lock")
 	if len(r.page.history) > 0 {
 		t.Errorf("a tap added the history entries %q", r.page.history)
 	}
-	r.reloadShop(false)
+	r.connect(shop.Scenario, "r="+r.currentRun().Link())
+	r.f.SetTelling(pacing.ByBeats, false)
+	r.playFor(3 * frameTime)
 	if st := r.drawnState(); st.Nodes[0].Down || st.Client("B").Belief == nil || !r.f.Player().Playing() {
 		t.Errorf("it opens at %v, want it to play from B's acquisition", r.f.Player().Time())
+	}
+}
+
+func TestASharedShopOpensOnItsAnswer(t *testing.T) {
+	r := openShop(t, 8*walltime.Second)
+	r.s.Do("tap", "node:n1")
+	r.awaitAnswer()
+	shared := r.f.Player().Time()
+
+	r.view.DropAttr(Whole, "data-answer")
+	r.reloadShop(false)
+	r.playFor(walltime.Second)
+	if got := r.f.Player().Time(); got != shared {
+		t.Errorf("it is at %v, want it to stay at %v", got, shared)
+	}
+	if got := r.view.attr[Whole]["data-answer"]; got != "damaged" {
+		t.Errorf("data-answer = %q, want damaged", got)
 	}
 }
 

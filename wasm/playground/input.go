@@ -59,6 +59,7 @@ var commands = [...]struct {
 	{"remove-fault", func(s *Stage, arg string) { s.faultList.remove(arg) }},
 	{"tap", func(s *Stage, arg string) { s.taps.tap(arg) }},
 	{"lock", func(s *Stage, arg string) { s.lock.showLock(arg) }},
+	{"linked-lock", func(s *Stage, arg string) { s.lock.showLinkedLock(arg) }},
 	{"row", func(s *Stage, arg string) { s.lock.showRow(arg) }},
 	{"watch-row", func(s *Stage, _ string) { s.lock.watchRow() }},
 	{"play-step", func(s *Stage, arg string) { s.reporter.presentStep(parseIndex(arg), true) }},

@@ -131,6 +131,28 @@ func (p *lockPanel) showLock(arg string) {
 	}
 }
 
+// showLinkedLock shows the lock that the page's address names, without playing it. A scenario shows its
+// result, and the shop waits for a tap.
+func (p *lockPanel) showLinkedLock(arg string) {
+	if p.playback.deferUntilShown(p.showLinkedLock, arg) {
+		return
+	}
+	settings, err := p.parseSettings(arg)
+	if err == nil {
+		err = p.history.editLock(settings.apply)
+	}
+	if err != nil {
+		p.refuse(err)
+		return
+	}
+
+	if !showsShop(p.view, p.playback) {
+		p.replay.requestResult(p.history.current().Link)
+	}
+	p.playback.shown.player.Pause()
+	p.editor.showEdit(&transition{happened: allEvents, push: true, onShown: p.shop.skipToFirstTap})
+}
+
 // replayChange shows and plays next, which is the shown run with other settings.
 func (p *lockPanel) replayChange(next *runtree.Branch) {
 	var from trace.Time

@@ -13,12 +13,23 @@ type replay struct {
 	playback *playback
 	dialogs  *dialogs
 
-	link string // the run to play, or "" if no replay is requested
-	from trace.Time
+	link          string // the run to play, or "" if no replay is requested
+	from          trace.Time
+	skipsToResult bool
 }
 
 // request schedules a replay, replacing any earlier request.
-func (r *replay) request(link string, from trace.Time) { r.link, r.from = link, from }
+func (r *replay) request(link string, from trace.Time) {
+	r.link = link
+	r.from = from
+	r.skipsToResult = false
+}
+
+// requestResult is like request, but jumps to where the replay would stop.
+func (r *replay) requestResult(link string) {
+	r.link = link
+	r.skipsToResult = true
+}
 
 func (r *replay) cancel() { r.link = "" }
 
@@ -33,8 +44,14 @@ func (r *replay) startIfReady() {
 		return
 	}
 
+	result := lastDecisiveTime(l.events)
+	if r.skipsToResult {
+		r.playback.pauseAt(result)
+		return
+	}
+
 	l.player.SeekTo(r.from, -1)
-	l.player.PlayTo(max(lastDecisiveTime(l.events), r.from), l.player.Moment().StepLimit())
+	l.player.PlayTo(max(result, r.from), l.player.Moment().StepLimit())
 	r.view.SetAttr(Whole, "data-replay", "") // the page scrolls to the picture
 	r.figure.Update()
 }

@@ -40,32 +40,32 @@ func (l *loadedRun) isPlaygroundShop() bool {
 }
 
 // open starts the shop that the page has loaded, once enough of it has arrived. One with faults
-// plays from just before them.
+// plays from just before them. One whose address names a moment stays there.
 func (c *shopControls) open() {
 	if c.opened {
 		return
 	}
 	l := c.playback.shown
 	untouched := len(l.run.Actions) == 0
-	firstTap, known := c.firstTapTime()
+	_, known := c.firstTapTime()
 	loaded := l.complete || (untouched && known)
 	if !loaded {
 		return
 	}
 	c.opened = true
 
-	// With details shown, the shop stays at the instant that its address names.
+	namesMoment := l.player.Time() > 0
 	showsDetails := l.player.Moment().Telling != pacing.ByBeats
 	alreadyChanged := c.playback.incoming != nil || c.playback.switches > 0
-	if showsDetails || alreadyChanged {
+	if namesMoment || showsDetails || alreadyChanged {
 		return
 	}
 
-	if !untouched {
+	if untouched {
+		l.player.SeekTo(0, 0)
+	} else {
 		_, at := c.playback.acquisitionBeforeFault()
 		l.player.SeekTo(at, allEvents)
-	} else if l.player.Time() <= firstTap {
-		l.player.SeekTo(0, 0)
 	}
 	c.play()
 	c.playback.figure.Update()

@@ -63,6 +63,7 @@ type Stage struct {
 	panel       challengePanel
 	experiments experiments
 	faultList   faultList
+	scenario    scenarioStory
 	taps        taps
 	shop        shopControls
 	shopPanel   shopPanel
@@ -181,6 +182,7 @@ func New(v *figures.Viewer, figure figures.View, view View, page Page, scene fig
 			playback: &s.playback, history: &s.history, names: &s.names, editor: &s.editor, replay: &s.replay,
 		},
 		faultList: faultList{view: view, phrases: phrases, playback: &s.playback, history: &s.history, editor: &s.editor},
+		scenario:  scenarioStory{view: view, phrases: phrases, figure: f, playback: &s.playback},
 		stepper:   stepControls{view: view, phrases: phrases, figure: f, playback: &s.playback, tabs: &s.tabs},
 		taps: taps{
 			phrases: phrases, figure: f, link: link,

@@ -1,8 +1,11 @@
 package playground
 
 import (
+	"slices"
+
 	"lockstep/sim/trace"
 	"lockstep/wasm/figures"
+	"lockstep/web/playback/pacing"
 	"lockstep/web/text/phrase"
 	"lockstep/web/text/words"
 	"lockstep/web/wire"
@@ -27,6 +30,11 @@ type verdictPanel struct {
 
 	decidedAt trace.Time // when the last event that affects the outcome happens
 	jumpedTo  bool       // the user has jumped to the verdict, and has not played since
+
+	// See stopAtHarm.
+	harmAt        trace.Time
+	nearingHarm   approach // zero unless playback was on its way to the harm in the last frame
+	stoppedAtHarm approach // zero unless it has stopped there, and has not played since
 }
 
 // verdictProgress says where playback is in relation to the outcome.
@@ -65,6 +73,7 @@ func (v *verdictPanel) draw() {
 	v.jumpedTo = false
 	if v.outcome != nil && len(l.events) > 0 {
 		v.decidedAt = lastDecisiveTime(l.events)
+		v.harmAt = l.harmTime()
 	}
 
 	setFlag(v.view, Whole, "data-branched", branched) // the page marks text that describes only the default run
@@ -96,6 +105,62 @@ func (v *verdictPanel) drawOutcome(o *wire.Outcome) {
 	}
 }
 
+// stopAtHarm pauses a scenario's playback that has just arrived at its harm, such as a second charge,
+// and announces the verdict. The rest of the run would erase the evidence: nodes restart, keys expire and
+// clients finish. Play continues from there.
+func (v *verdictPanel) stopAtHarm() {
+	l := v.playback.shown
+	p := l.player
+	current := approach{l, p.Moves()}
+	uninterrupted := v.nearingHarm == current
+	v.nearingHarm = approach{}
+	if !p.Playing() {
+		return
+	}
+	v.stoppedAtHarm = approach{}
+
+	_, hasDestination := p.Destination() // a step and a replay stop by themselves
+	if hasDestination || !v.endsOnHarm() {
+		return
+	}
+
+	harm := l.restingPosition(v.harmAt)
+	if p.Position() < harm {
+		v.nearingHarm = current
+	} else if uninterrupted {
+		p.StopAtBeat(harm)
+		v.stoppedAtHarm = approach{l, p.Moves()}
+		v.figure.Announce(v.outcome.Headline + " " + v.outcome.Why)
+		v.figure.Update()
+	}
+}
+
+// harmTime returns the time of the last violation, such as a lost update. For traffic, and where a guard has kept the
+// data intact, the verdict sums up more than one event, and it returns the time of the last of them.
+func (l *loadedRun) harmTime() trace.Time {
+	if l.verdict.Verdict == trace.VerdictBroken && !l.events[0].HasTraffic() {
+		for _, e := range slices.Backward(l.events) {
+			if e.Kind == trace.Violation && e.Rule != trace.RuleOrphanKey {
+				return e.T
+			}
+		}
+	}
+	return lastDecisiveTime(l.events)
+}
+
+// endsOnHarm reports whether the shown run is a scenario's in which mutual exclusion fails, and whether it
+// is up to the verdict to stop it. Only a scenario's page lists captions: a room, for one, has its own stops.
+func (v *verdictPanel) endsOnHarm() bool {
+	l := v.playback.shown
+	if !v.view.Has(Captions) || v.outcome == nil || l.player.Moment().Telling != pacing.ByBeats {
+		return false
+	}
+	if l.hasAnswer() && l.answer.Rests {
+		return false
+	}
+	return v.outcome.Verdict == trace.VerdictBroken || v.outcome.Verdict == trace.VerdictGuarded
+}
+
 // drawProgress tells the page whether playback has reached the outcome.
 func (v *verdictPanel) drawProgress() {
 	playing := v.playback.shown.player.Playing()
@@ -118,7 +183,8 @@ func (v *verdictPanel) outcomeReached() bool {
 	if v.outcome == nil || !p.Ready() {
 		return false
 	}
-	if v.jumpedTo || p.AtEnd() {
+	atHarm := v.stoppedAtHarm == approach{v.playback.shown, p.Moves()}
+	if v.jumpedTo || atHarm || p.AtEnd() {
 		return true
 	}
 

@@ -83,6 +83,7 @@ const (
 	Hint            // the line that suggests a tap
 	Faults          // the list of the visitor's faults
 	Story           // the shop's beats since the last fault
+	Captions        // the list of a scenario's captions
 	Answer          // the answer to the last fault
 	Headline        // of a challenge's answer
 	StoryAside      // the hidden story that Share saves

@@ -18,7 +18,8 @@ func onScreenJS(selector string) string {
 	return fmt.Sprintf(`(el => {
 		if (!el?.checkVisibility()) return false;
 		const box = el.getBoundingClientRect(), controls = document.querySelector("#stage .controls");
-		return box.top >= -1 && box.bottom <= 1 + (controls.contains(el) || box.right <= controls.getBoundingClientRect().left ? innerHeight : controls.getBoundingClientRect().top);
+		const {left, right, top} = controls.getBoundingClientRect(), isBeside = box.right <= left || box.left >= right;
+		return box.top >= -1 && box.bottom <= 1 + (controls.contains(el) || isBeside ? innerHeight : top);
 	})(document.querySelector(%q))`, selector)
 }
 

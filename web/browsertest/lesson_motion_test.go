@@ -195,7 +195,7 @@ func TestASceneWithoutDetailOrStopsIsToldInBeats(t *testing.T) {
 
 func TestKeysPlayOneBeatEach(t *testing.T) {
 	t.Parallel()
-	g := waitStage(open(t, serve(t).address+"en/play/failover", desktop))
+	g := waitStage(open(t, serve(t).address+"en/play/failover"+pausedAtStart("failover"), desktop))
 	g.speedUp()
 	for _, step := range [][2]string{
 		{kb.ArrowRight, "A gets it."}, {kb.PageDown, "n1 crashes."}, {kb.ArrowRight, "n2 takes over"}, {kb.ArrowLeft, "n1 crashes."},

@@ -109,6 +109,7 @@ func TestPanelKeepsAScenariosOwnFaultInView(t *testing.T) {
 func TestPanelNeverShowsStaleRows(t *testing.T) {
 	t.Parallel()
 	g := waitStage(open(t, serve(t).address+"en/play/first-lock", laptopScreen))
+	g.enterOn(".lock-fold")
 	g.waitForText(lockRow("pause"), "Breaks")
 	eval[bool](g.tab, `(real => {
 		window.held = [];
@@ -151,7 +152,7 @@ func TestPanelConcludesAndUndoTakesItBack(t *testing.T) {
 
 func TestPanelsButtonKeepsTheSlowedShop(t *testing.T) {
 	t.Parallel()
-	g := waitStage(open(t, serve(t).address+"en/play?free", laptopScreen))
+	g := waitStage(open(t, serve(t).address+"en/play?setup=sentinel&timings=slowed", laptopScreen))
 	g.waitOnScreen(".lock-conclusion[data-kind=longer][aria-busy=false]")
 	g.enterOn(".lock-conclusion button")
 	g.waitOnScreen(".lock-conclusion[data-kind=keep][aria-busy=false]")

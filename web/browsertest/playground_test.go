@@ -17,8 +17,8 @@ func TestPlaygroundFirstVisit(t *testing.T) {
 			g.waitForText("[data-answer=damaged] .answer", "pays twice")
 			g.enterOn(fencingSwitch)
 			g.waitForText("[data-answer=protected] .answer", "fencing rejected")
-			if n := eval[int](g.tab, `[...document.querySelectorAll("#stage :is(a, button, input, select, summary):not(.lock-row)")].filter(el => el.checkVisibility()).length`); n > 12 {
-				t.Errorf("the playground shows %d controls beside its rows, want at most 12", n)
+			if n := eval[int](g.tab, `[...document.querySelectorAll("#stage :is(a, button, input, select, summary):not(.lock-row, .lock-fold)")].filter(el => el.checkVisibility()).length`); n > 12 {
+				t.Errorf("the playground shows %d controls beside its rows and their fold, want at most 12", n)
 			}
 			for _, found := range g.axeViolations(needAxe(t)) {
 				t.Error(found)

@@ -34,7 +34,7 @@ func (g stage) waitOutcome(outcome string) {
 
 func TestBreakRepairAndSearchInThePlayground(t *testing.T) {
 	t.Parallel()
-	g := waitStage(open(t, serve(t).address+"en/play/sandbox", desktop))
+	g := waitStage(open(t, serve(t).address+"en/play/sandbox", laptopScreen))
 	g.openRow("pause")
 	g.waitOutcome("broken")
 	g.searchAndClose("already fails", "charged twice", "lock expired")

@@ -24,7 +24,7 @@ const exportedSVG = `(async () => {
 func TestShareExportsAndEmbeds(t *testing.T) {
 	t.Parallel()
 	f := serveWithPrefix(t, "/locks/")
-	g := waitStage(open(t, f.address+"en/play/late-charge", desktop))
+	g := waitStage(open(t, f.address+"en/play/late-charge", laptopScreen))
 	g.openDialog("share", "share")
 	clock := g.text("clock")
 	svg := eval[string](g.tab, exportedSVG)

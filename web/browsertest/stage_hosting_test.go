@@ -191,7 +191,7 @@ func startHTTPServer(t *testing.T, h http.Handler) *url.URL {
 func TestStageUnderAPathPrefix(t *testing.T) {
 	t.Parallel()
 	f := serveWithPrefix(t, "/tools/lockstep/")
-	b := open(t, f.address+"en/play?free", desktop)
+	b := open(t, f.address+"en/play?free", laptopScreen)
 	waitStage(b).chooseSetup("scenarios")
 	b.follow(`main a[href$="play/failover"]`)
 	g := waitStage(b)

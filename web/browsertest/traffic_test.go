@@ -51,7 +51,7 @@ func TestTrafficPictures(t *testing.T) {
 	})
 
 	t.Run("playground", func(t *testing.T) {
-		g := waitStage(open(t, f.address+"en/play/picture-race", desktop))
+		g := waitStage(open(t, f.address+"en/play/picture-race"+pausedAtStart("picture-race"), desktop))
 		g.waitLessonReady()
 		g.press(kb.End)
 		g.clickOn(".show-lanes")

@@ -1,6 +1,7 @@
 // Draws the rows of "What breaks it", and the advice below the open row's answer.
 import { create, find, setText } from "../../lib/dom.js";
 import { setFlag } from "../../lib/figure.js";
+import { revealResult } from "./invitation.js";
 import { advice, panel, part, rowButtons, stage } from "./view.js";
 
 /** @import { Lock, Row } from "./types.js" */
@@ -67,6 +68,7 @@ function drawRow(button, row, pending) {
 export function markRow(id) {
   const open = rowButtons.find(({ value }) => value === (id || ownRow));
   for (const button of rowButtons) button.setAttribute("aria-pressed", String(button === open));
+  if (open) revealResult(open);
   setFlag(stage, "rowHandle", open?.hasAttribute("data-handle") ?? false);
 }
 

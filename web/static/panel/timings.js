@@ -2,7 +2,7 @@
 // and whose failover time to enter.
 import { byId, setText } from "../../lib/dom.js";
 import { valueOf } from "./fields.js";
-import { panel, part } from "./view.js";
+import { afterPress, part } from "./view.js";
 
 /** @import { Field, Timings, TimingsNotice } from "./types.js" */
 
@@ -37,16 +37,10 @@ export function updateNotice(fields, latest) {
     ([name, value]) => valueOf(fields, name) !== value,
   );
   if (outdated) notice = undefined;
-  drawNotice();
+  afterPress(drawNotice);
 }
 
-/** A press on a row also enters a typed value. The notice waits for the release, or it would move that row away. */
 function drawNotice() {
-  if (panel.matches(":active")) {
-    requestAnimationFrame(drawNotice);
-    return;
-  }
-
   const hidesFocusedButton = !notice && document.activeElement === backToSlowed;
   if (hidesFocusedButton) part("[name=fencing]").focus({ preventScroll: true });
 

@@ -10,3 +10,13 @@ export const part = (selector) => /** @type {HTMLElement} */ (find(selector, pan
 
 export const rowButtons = /** @type {HTMLButtonElement[]} */ (all(".lock-row", panel));
 export const setupMenu = /** @type {HTMLSelectElement} */ (part("[name=setup]"));
+
+/**
+ * Makes a change that moves the rows, once no button is down on the panel. A press on a row also enters
+ * a typed value, whose effects must not move that row away before the release.
+ * @param {() => void} change
+ */
+export function afterPress(change) {
+  if (panel.matches(":active")) requestAnimationFrame(() => afterPress(change));
+  else change();
+}

@@ -1,6 +1,7 @@
 // What the stage does to its page, and its page to it: the address, the clipboard, and the room
 // around it.
 import { currentFragment, writeAddress } from "./address.js";
+import { hasOnlyAutoplayed } from "./autoplay.js";
 
 (() => {
   "use strict";
@@ -29,7 +30,7 @@ import { currentFragment, writeAddress } from "./address.js";
     const { run, start } = document.getElementById("stage").dataset;
     const fragment = currentFragment();
     const says = new URLSearchParams(fragment);
-    const untouched = !says.has("a") && String(says.getAll("r")) === run && says.get("t") === start;
+    const untouched = !says.has("a") && String(says.getAll("r")) === run && (says.get("t") === start || hasOnlyAutoplayed());
     field.value = untouched ? "" : fragment;
     if (document.getElementById("program") && !field.value.includes("=")) field.value = `r=${run}&t=0`; // the program is in the run
   });

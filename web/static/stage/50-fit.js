@@ -68,7 +68,7 @@
       }
     }
   };
-  for (const el of stage.querySelectorAll(".about, .verdict p, .compare, .story")) {
+  for (const el of stage.querySelectorAll(".about, .scenario-story, .scenario-opening, .verdict p, .compare, .story")) {
     holdNames(el);
     new MutationObserver((all) => {
       for (const { addedNodes } of all) for (const node of addedNodes) if (node.isConnected) holdNames(node);

@@ -1,7 +1,7 @@
 // A stage that has a card of controls beside one view: the playground, a challenge or the editor.
 // As the view changes, this file keeps the focus and the scroll position where the learner needs them.
 import { all, find, watchAttributes } from "../../lib/dom.js";
-import { hasState, stateOf, watchState } from "../../lib/figure.js";
+import { stateOf, watchState } from "../../lib/figure.js";
 import { setUpDetails } from "./details.js";
 
 export function setUpCard() {
@@ -19,7 +19,6 @@ export function setUpCard() {
   for (const button of all("[data-do=start-over]", stage)) {
     button.addEventListener("click", () => returnToCard(card));
   }
-  autoplay(stage);
 }
 
 /**
@@ -93,20 +92,4 @@ function returnToCard(card) {
   const controls = ".field :is(input, select), .experiments button, .lock-switch:not([hidden])";
   find(controls, card)?.focus({ preventScroll: true });
   scrollTo(0, 0);
-}
-
-/**
- * The playground's front page starts playing once its run has loaded, unless a link names a moment.
- * @param {HTMLElement} stage
- */
-function autoplay(stage) {
-  const reducesMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
-  if (!hasState(stage, "autoplay") || location.hash || reducesMotion) return;
-
-  const observer = watchState(stage, ["mode"], () => {
-    const play = find("[data-do=play]", stage);
-    if (stateOf(stage).mode !== "paused" || !play) return;
-    observer.disconnect();
-    play.click();
-  });
 }

@@ -5,6 +5,7 @@ import "./30-space.js";
 import "./40-page.js";
 import "./50-fit.js";
 import { setUpAddress } from "./address.js";
+import { setUpAutoplay } from "./autoplay.js";
 import { setUpCard } from "./card.js";
 import { setUpSeries } from "./series.js";
 import { setUpShare } from "./share.js";
@@ -15,6 +16,7 @@ import { setUpExplore } from "./explore.js";
 import { setUpPicker } from "./picker.js";
 
 setUpAddress();
+setUpAutoplay();
 setUpCard();
 setUpSeries();
 setUpShare();
