@@ -2,12 +2,19 @@ package codesample
 
 import (
 	"html/template"
-	"slices"
 	"strings"
+	"time"
 
 	"github.com/alecthomas/chroma/v3"
 	"github.com/alecthomas/chroma/v3/lexers"
 	lru "github.com/hashicorp/golang-lru/v2"
+)
+
+// Limits beyond which code is shown plain. Some of chroma's rules take quadratic time on text that is not code,
+// such as a log in a Java block. Code of the greatest length normally takes a small part of the time.
+const (
+	maxHighlightBytes = 64 << 10
+	maxHighlightTime  = time.Second
 )
 
 // highlighted caches results by language and code: every translation and every
@@ -40,11 +47,11 @@ func Highlight(lang, code string) string {
 	return b.String()
 }
 
-// tokens splits code into tokens, or returns it whole if chroma cannot lex it.
+// tokens splits code into tokens, or returns it whole if chroma cannot lex it within the limits.
 func tokens(lang, code string) (list []chroma.Token) {
 	whole := []chroma.Token{{Type: chroma.Text, Value: code}}
 	lexer := lexers.Get(lang)
-	if lexer == nil {
+	if lexer == nil || len(code) > maxHighlightBytes {
 		return whole
 	}
 
@@ -55,15 +62,36 @@ func tokens(lang, code string) (list []chroma.Token) {
 		}
 	}()
 
-	all, err := chroma.Coalesce(lexer).Tokenise(code, chroma.WithEnsureLF(false))
+	all, err := lexer.Tokenise(code, chroma.WithEnsureLF(false))
 	if err != nil {
 		return whole
 	}
-	list = slices.Collect(all)
+
+	start := time.Now() // Tokenise has compiled the rules, which does not count
+	for token := range all {
+		if time.Since(start) > maxHighlightTime {
+			return whole
+		}
+		list = appendToken(list, token)
+	}
 	if !strings.HasPrefix(chroma.Stringify(list...), code) {
 		return whole
 	}
 	return list
+}
+
+// appendToken joins a token to the last one if they have the same type. [chroma.Coalesce] would do that, but
+// could hold back a slow run of tokens beyond the time limit.
+func appendToken(list []chroma.Token, token chroma.Token) []chroma.Token {
+	last := len(list) - 1
+	switch {
+	case token.Value == "":
+		return list
+	case last >= 0 && list[last].Type == token.Type:
+		list[last].Value += token.Value
+		return list
+	}
+	return append(list, token)
 }
 
 // tokenClass returns the class of a token that the stylesheet colours, or "".
