@@ -71,6 +71,7 @@ var badFiles = []struct{ name, text, want string }{
 	{"an id too long", minimalWith("id: x", "id: "+strings.Repeat("x", 65)), `:1: id: "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx": a scenario id must be a letter or digit followed by up to 63 letters, digits, . + - or _`},
 	{"no title", minimalWith("title: {en: T}\n", ""), `:1: "title" is missing`},
 	{"an empty title", minimalWith("{en: T}", "{en: ''}"), ":2: title.en: must not be empty"},
+	{"an empty summary", minimalWith("{en: T}", "T\nsummary:"), ":3: summary: the text is empty; write one after the colon"},
 	{"a bidi override in a title", minimalWith("{en: T}", "{en: T, zh: \"\\u202eT\"}"), `:2: title.zh: \u202e is an invisible character; remove it`},
 	{"a title in German", minimalWith("{en: T}", "{en: T, de: T}"), `:2: title: unknown key "de"; available: en, ms, zh`},
 	{"a list for a title", minimalWith("{en: T}", "{en: [T]}"), ":2: title.en: expected a single value"},

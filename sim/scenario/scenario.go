@@ -175,7 +175,7 @@ func (t *localizedText) read(v strictyaml.Value) error {
 	for i, lang := range languages {
 		known[lang] = readVisibleText(&t[i])
 	}
-	if _, err := v.Text(); err == nil {
+	if _, err := v.Text(); err == nil || v.IsNull() {
 		return v.Translations(known, languages[:]...)
 	}
 	if err := v.Fields(known); err != nil {

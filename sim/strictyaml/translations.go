@@ -5,6 +5,10 @@ import "strings"
 // Translations is like [Value.Fields] for a mapping from languages to texts, but also
 // accepts a single text, which it passes to the reader of every required language.
 func (v Value) Translations(known map[string]Reader, required ...string) error {
+	if v.IsNull() {
+		return v.Errorf("the text is empty; write one after the colon")
+	}
+
 	// Fields rejects a mistyped mapping, which would otherwise be shown to users as a text.
 	if v.kind != kindScalar || isMistypedMapping(v.text, known) {
 		return v.Fields(known, required...)
