@@ -6,5 +6,5 @@ import "testing"
 
 func TestReleasedEefd3c6Redis(t *testing.T) {
 	t.Parallel()
-	checkRoomsOfEefd3c6(t, serveReleasedRedis(t, "eefd3c6"), "redis")
+	checkOwnedRooms(t, serveReleasedRedis(t, "eefd3c6"), "eefd3c6", "redis")
 }
