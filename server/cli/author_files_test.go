@@ -57,8 +57,8 @@ func TestAnUnknownNameCostsATalkOneSlide(t *testing.T) {
 	}
 	wantContains(t, out.String(), file+":1:", problem)
 
-	s := serve(t, "--data", data)
-	code, owner := s.OpenRoomWith(t, "talk=ours")
+	s := serve(t, "--data", data, "--instructor-token", "sesame")
+	code, owner := s.OpenRoomWith(t, "talk=ours&token=sesame")
 	if omitted := s.OmittedSlides(t, code, owner); omitted["two-primaries"] || !omitted["failover"] {
 		t.Errorf("the talk omits %v, want all but the slides under the known heading", omitted)
 	}

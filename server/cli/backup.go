@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
+	"io"
 	"os"
 	"os/signal"
 
@@ -29,7 +29,8 @@ func (c *backupCommand) Validate() error {
 
 // Help explains how to restore.
 func (*backupCommand) Help() string {
-	return "DIR/lessons, if it exists, is copied to FILE.lessons. To restore, place FILE in a new data folder as lockstep.db, and FILE.lessons as lessons. " +
+	return "The lessons that the server last loaded, from --lessons or DIR/lessons, are copied to FILE.lessons. If it has used both folders, the other goes to FILE.other-lessons. " +
+		"To restore, place FILE in a new data folder as lockstep.db, and FILE.lessons as lessons, and start the server without --lessons. " +
 		"This does not cover a server that runs with --redis: back up Redis instead."
 }
 
@@ -41,7 +42,7 @@ func (c *backupCommand) Run(env *environment) (err error) {
 	if err := refuseStaleDatabase(c.Data, "Back up Redis instead (see docs/scaling.md)"); err != nil {
 		return err
 	}
-	for _, path := range []string{c.File, c.lessonsCopy()} {
+	for _, path := range append(c.lessonsTargets(), c.File) {
 		if _, err := os.Lstat(path); err == nil {
 			return usagef("%s already exists; choose a new file name", escape(path))
 		}
@@ -50,7 +51,8 @@ func (c *backupCommand) Run(env *environment) (err error) {
 	// Trap signals, so that an interrupt still removes the unfinished copy.
 	ctx, stop := signal.NotifyContext(env.ctx, stopSignals()...)
 	defer stop()
-	hasLessons, err := c.write(ctx)
+	defer programWorkers.Close() // loading a lesson plays its programs
+	copies, err := c.write(ctx, env.stderr)
 	if err != nil && ctx.Err() != nil {
 		return errors.New("interrupted; no backup was written")
 	}
@@ -59,28 +61,45 @@ func (c *backupCommand) Run(env *environment) (err error) {
 	}
 
 	fmt.Fprintf(env.stdout, "Backup written to %s\n", escape(c.File))
-	if hasLessons {
-		fmt.Fprintf(env.stdout, "Lessons copied to %s\n", escape(c.lessonsCopy()))
+	for _, folder := range copies {
+		folder.announce(env.stdout)
+	}
+	if err := c.warnOfMissingTalks(ctx, copies, env.stderr); err != nil {
+		fmt.Fprintf(env.stderr, "lockstep: warning: cannot tell whether the backup has every talk that has scores: %s\n", escape(err.Error()))
 	}
 	return nil
 }
 
-func (c *backupCommand) lessonsCopy() string { return c.File + ".lessons" }
-
 // write copies the lessons, if there are any, and then the database. The database's file therefore
 // appears only once the whole backup is complete.
-func (c *backupCommand) write(ctx context.Context) (hasLessons bool, err error) {
-	lessons := dataFlag{Data: c.Data}.lessons()
-	if _, err := os.Lstat(lessons); errors.Is(err, fs.ErrNotExist) {
-		return false, sqlitestore.Backup(ctx, c.Data, c.File)
+func (c *backupCommand) write(ctx context.Context, stderr io.Writer) (_ []lessonsCopy, err error) {
+	remembered, err := sqlitestore.RememberedLessons(ctx, c.Data)
+	if err != nil {
+		return nil, err
 	}
 
-	if err := sqlitestore.BackupFolder(ctx, lessons, c.lessonsCopy()); err != nil {
-		return false, fmt.Errorf("cannot back up the lessons, so no backup was written: %s", escape(err.Error()))
+	var written []string
+	defer func() {
+		if err != nil {
+			for _, target := range written {
+				os.RemoveAll(target)
+			}
+		}
+	}()
+
+	copies, err := c.planCopies(remembered, stderr)
+	if err != nil {
+		return nil, lessonsNotCopied(err)
 	}
-	if err := sqlitestore.Backup(ctx, c.Data, c.File); err != nil {
-		os.RemoveAll(c.lessonsCopy())
-		return false, err
+	for _, folder := range copies {
+		if err := folder.write(ctx); err != nil {
+			return nil, lessonsNotCopied(err)
+		}
+		written = append(written, folder.target)
 	}
-	return true, nil
+	return copies, sqlitestore.Backup(ctx, c.Data, c.File)
+}
+
+func lessonsNotCopied(err error) error {
+	return fmt.Errorf("cannot back up the lessons, so no backup was written: %s", escape(err.Error()))
 }

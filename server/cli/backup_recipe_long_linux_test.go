@@ -76,6 +76,18 @@ func TestRestoreRecipeRestores(t *testing.T) {
 	}
 }
 
+func TestRestoreRecipeRestoresOnANewMachine(t *testing.T) {
+	taught := teachOwnTalk(t)
+	backup, _, _ := backUp(t, taught.data)
+	mustSucceed(t, os.RemoveAll(taught.lessons))
+
+	data := filepath.Join(t.TempDir(), "lockstep") // it does not exist
+	if out, err := runRestoreRecipe(t, data, backup); err != nil {
+		t.Fatalf("the recipe fails (%v):\n%s", err, out)
+	}
+	taught.class.wantColumn(t, serve(t, "--data", data), talkColumn("week-3", "1"), "Ali=1")
+}
+
 func TestRestoreRecipeStopsAtABadBackup(t *testing.T) {
 	for name, damage := range map[string]func(file string) error{
 		"missing":      os.Remove,

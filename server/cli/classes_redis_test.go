@@ -40,3 +40,14 @@ func TestClassSurvivesBackupAndCopyToRedis(t *testing.T) {
 	wantContains(t, copyToRedis(t, exitOK, dir, url), "already been copied")
 	class.wantColumn(t, s, column, "Ali=self-reported")
 }
+
+func TestTheHostReplacesALostLinkOnRedis(t *testing.T) {
+	url := redistest.StartDurable(t).URL()
+	testReplacingALink(t, serveWithHostKey(t, "--redis", url), serveWithHostKey(t, "--redis", url))
+}
+
+func TestTheTokensCookieHoldsOnEveryServer(t *testing.T) {
+	url := redistest.StartDurable(t).URL()
+	cookie := serveWithHostKey(t, "--redis", url).Submit(t, "/en/class", "title=Locks&token=sesame", "lockstep-instructor")
+	serveWithHostKey(t, "--redis", url).Expect(t, 303, "/en/class", cookie.String(), "title=More")
+}

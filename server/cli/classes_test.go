@@ -2,7 +2,6 @@ package cli
 
 import (
 	"encoding/csv"
-	"net/http"
 	"net/url"
 	"os"
 	"strings"
@@ -20,16 +19,7 @@ func (c taughtClass) path(rest string) string { return "/en/class/" + c.code + "
 
 func createClass(t *testing.T, s *testServer, form string) taughtClass {
 	t.Helper()
-	r, err := http.NewRequest("POST", s.URL+"en/class", strings.NewReader(form))
-	mustSucceed(t, err)
-	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	response, err := http.DefaultTransport.RoundTrip(r)
-	mustSucceed(t, err)
-	defer response.Body.Close()
-	if response.StatusCode != http.StatusSeeOther || len(response.Cookies()) == 0 || !response.Cookies()[0].HttpOnly {
-		t.Fatalf("creating a class: status %d, cookies %v", response.StatusCode, response.Cookies())
-	}
-	cookie := response.Cookies()[0]
+	cookie := s.Submit(t, "/en/class", form, "lockstep-class-")
 	return taughtClass{strings.TrimPrefix(cookie.Name, "lockstep-class-"), cookie.Name + "=" + cookie.Value}
 }
 

@@ -43,10 +43,15 @@ type content struct {
 	problems []string // "PATH:LINE: text" for each mistake in the user's files
 }
 
-// loadContent loads everything that is valid and logs the rest. Each step builds on the earlier
-// ones: lessons play scenarios and use phrases, and talks list the slides of lessons.
+// loadContent loads the server's content.
 func (c *serveCommand) loadContent(log *slog.Logger) (*content, error) {
-	l, err := c.contentData().loader()
+	return c.loadContentFrom(c.contentData(), log)
+}
+
+// loadContentFrom loads everything that is valid and logs the rest. Each step builds on the earlier
+// ones: lessons play scenarios and use phrases, and talks list the slides of lessons.
+func (c *serveCommand) loadContentFrom(data dataFlag, log *slog.Logger) (*content, error) {
+	l, err := data.loader()
 	if err != nil {
 		return nil, err
 	}

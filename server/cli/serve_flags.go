@@ -42,6 +42,8 @@ type serveCommand struct {
 	page     localPages // set by run --web and check --web
 	teaching *teaching  // set by teach
 	choice   dataChoice // set by prepareDataFolder
+
+	forAuthor bool // this is serve --watch on a loopback address; set by Run
 }
 
 // serveOptions holds the parsed network flags.

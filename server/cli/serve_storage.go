@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"path/filepath"
 
 	"github.com/prometheus/client_golang/prometheus"
 
@@ -24,7 +25,8 @@ type storage struct {
 	shared   *sharedState       // nil without --redis
 	progress progress.Store
 	rosters  roster.Store
-	inMemory bool // nothing outlives the process
+	secret   func() []byte // signs cookies; the same after a restart, and on all servers
+	inMemory bool          // nothing outlives the process
 }
 
 // prepareDataFolder sets c.Data to the server's folder, if it has one, and creates it.
@@ -68,6 +70,7 @@ func (c *serveCommand) openStorage(ctx context.Context, options serveOptions, lo
 			shared:   shared,
 			progress: redisstore.Progress(shared.client),
 			rosters:  redisstore.Rosters(shared.client),
+			secret:   shared.sessionKey.Bytes,
 		}, nil
 	}
 
@@ -76,7 +79,35 @@ func (c *serveCommand) openStorage(ctx context.Context, options serveOptions, lo
 	if err != nil {
 		return nil, err
 	}
-	return &storage{db: db, isNew: isNew, progress: db.Progress(), rosters: db.Rosters(), inMemory: c.Data == ""}, nil
+	secret, err := db.Secret()
+	if err == nil {
+		err = c.rememberLessons(db)
+	}
+	if err != nil {
+		db.Close()
+		return nil, err
+	}
+
+	return &storage{
+		db:       db,
+		isNew:    isNew,
+		progress: db.Progress(),
+		rosters:  db.Rosters(),
+		secret:   func() []byte { return secret },
+		inMemory: c.Data == "",
+	}, nil
+}
+
+// rememberLessons records the folder of --lessons, which backup needs. No server reads that record.
+func (c *serveCommand) rememberLessons(db *sqlitestore.Store) error {
+	if c.Lessons == "" {
+		return db.RememberLessons("")
+	}
+	path, err := filepath.Abs(c.Lessons)
+	if err != nil {
+		return fmt.Errorf("--lessons: %w", err)
+	}
+	return db.RememberLessons(path)
 }
 
 // openDatabase opens the SQLite database. It is in memory for the pages of --web, which have no data folder.

@@ -16,8 +16,8 @@ type feature interface {
 }
 
 // registerFeatures adds the routes of every feature that c enables. It creates the few things that
-// features share, and passes each one only to the features that use it.
-func registerFeatures(mux *http.ServeMux, c *Config, layout *PageLayout, errors *ErrorPages, classroom Classroom) {
+// features share, and passes each one only to the features that use it. It returns the classroom's guard.
+func registerFeatures(mux *http.ServeMux, c *Config, layout *PageLayout, errors *ErrorPages, classroom Classroom) TalkGuard {
 	cache := newPageCache() // one limit covers all the pages that have a stage
 	stage := newStageBuilder(c, layout)
 	jobs := jobqueue.New(fairqueue.ProgramSlots()) // checks and exercises wait in the same queue
@@ -41,6 +41,7 @@ func registerFeatures(mux *http.ServeMux, c *Config, layout *PageLayout, errors 
 	for _, f := range features {
 		f.register(mux)
 	}
+	return private
 }
 
 // courseFeatures returns the home page, the lessons, progress and the "Ask" panel.

@@ -61,6 +61,9 @@ type Config struct {
 	AskLimiter *ratelimit.Limiter // limits the "Ask" panel's questions per address; nil for no limit
 
 	TokenGate *roomserver.TokenGate // checks the instructor token; if nil, the site creates one with its own rate limit
+	TokenKey  func() []byte         // signs the cookie of a browser that has entered the token; if nil, a random key does
+	HostKey   *roomserver.TokenGate // checks the key that replaces a class's instructor link; nil if there is none
+	ForAuthor bool                  // without a Token, anybody may read private talks, because only their author reaches the server
 
 	Rooms   Rooms        // nil disables rooms
 	Token   string       // required to open a room, create a class or read a private talk; empty for none
@@ -100,6 +103,7 @@ const maxHostLength = 254 + len(":65535")
 // Site is the HTTP handler for the whole server.
 type Site struct {
 	mux            *http.ServeMux
+	private        TalkGuard
 	errors         *ErrorPages
 	proxy          *proxyAdvice
 	frameAncestors string
@@ -112,9 +116,9 @@ func New(c Config, classroom Classroom) (*Site, error) {
 	mux := http.NewServeMux()
 	proxy := &proxyAdvice{layout: layout, log: c.Log}
 	proxy.register(mux)
-	registerFeatures(mux, &c, layout, errors, classroom)
+	private := registerFeatures(mux, &c, layout, errors, classroom)
 	registerExternal(mux, &c)
-	return &Site{mux: mux, errors: errors, proxy: proxy, frameAncestors: c.FrameAncestors}, nil
+	return &Site{mux: mux, private: private, errors: errors, proxy: proxy, frameAncestors: c.FrameAncestors}, nil
 }
 
 // registerExternal adds the routes that other packages serve entirely.
@@ -157,6 +161,9 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	handler, pattern := s.mux.Handler(r)
 	if pattern != "" {
+		if slug, ok := slugIn(r, pattern); ok && !s.private.Admit(w, r, slug) {
+			return
+		}
 		s.mux.ServeHTTP(w, r)
 		return
 	}
@@ -173,6 +180,19 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s.errors.ServeDetail(w, r, http.StatusNotFound, s.proxy.explainNotFound(r))
+}
+
+// slugIn returns the lesson that a request names in its route's {slug}, below a language. The site checks it
+// before routing, so that a new route of that form cannot reveal a private talk.
+func slugIn(r *http.Request, pattern string) (slug string, ok bool) {
+	before, _, found := strings.Cut(pattern, "{slug}")
+	if !found || !isSupportedLang(LangOf(r)) {
+		return "", false
+	}
+
+	segments := strings.Split(r.URL.EscapedPath(), "/")
+	slug, err := url.PathUnescape(segments[strings.Count(before, "/")])
+	return slug, err == nil
 }
 
 // withoutTrailingSlash returns the relative address of the page that r names with an extra slash,

@@ -184,7 +184,7 @@ func presentDemo(t *testing.T) (hall, *frontend) {
 	realtest.Must(t, err)
 	data := t.TempDir()
 	writeTalk(t, data, "---\ntitle: Week 3\ntalk: {id: week-3}\n---\n## Failover\n```demo\nname: failover\n```\n\n## Summary\n\n- Two holders.\n")
-	printed := runUntilPrinted(t, `http://\S+|\b[A-Z2-7]{26}$`, 2, "serve", "--demos", "--data", data, "--addr", "localhost:0")
+	printed := runUntilPrinted(t, `http://\S+|\b[A-Z2-7]{26}$`, 2, "serve", "--demos", "--watch", "--data", data, "--addr", "localhost:0")
 	server, err := url.Parse(printed[0])
 	if err != nil {
 		t.Fatal(err)

@@ -18,7 +18,7 @@ func presentTalkFile(t *testing.T, text string) hall {
 	t.Helper()
 	data := t.TempDir()
 	writeTalk(t, data, text)
-	target, stop, err := startServerInPlace("--data", data, "--addr", "127.0.0.1:0")
+	target, stop, err := startServerInPlace("--data", data, "--watch", "--addr", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}

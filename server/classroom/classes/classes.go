@@ -191,6 +191,21 @@ func (s *Service) Manage(ctx context.Context, code room.Code, key string) (*Mana
 	return &Managed{classOf(r), r, s}, nil
 }
 
+// ReplaceKey gives a class a new instructor key, and so revokes the old one. The key is random, because one
+// that a browser derives could be the very key to revoke.
+func (s *Service) ReplaceKey(ctx context.Context, code room.Code) (string, error) {
+	key, err := room.NewKey(rand.Reader)
+	if err != nil {
+		return "", err
+	}
+
+	err = s.store.SetKeyHash(ctx, string(code), progress.HashSecret(string(key)))
+	if errors.Is(err, roster.ErrNotFound) {
+		return "", NoClass
+	}
+	return string(key), err
+}
+
 // Learners returns the class's learners, sorted by nickname, and extends the class's life.
 func (m *Managed) Learners(ctx context.Context) ([]Learner, error) {
 	m.renew(ctx)

@@ -63,7 +63,12 @@ func (g *TokenGate) Admit(r *http.Request, token string) (*http.Request, error) 
 		return nil, refusal
 	}
 	g.wrongTokens.Refund(r.Context(), address)
-	return r.WithContext(context.WithValue(r.Context(), instructorKey{}, true)), nil
+	return AsInstructor(r), nil
+}
+
+// AsInstructor marks a request as an instructor's, which [Rooms.Open] does not throttle.
+func AsInstructor(r *http.Request) *http.Request {
+	return r.WithContext(context.WithValue(r.Context(), instructorKey{}, true))
 }
 
 // takeAfter waits for the address's next attempt and reports whether this request got it.

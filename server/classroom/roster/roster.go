@@ -30,7 +30,7 @@ const (
 // DeletedID names the marker of a deleted class.
 func DeletedID(class string) string { return "deleted-" + class }
 
-// Roster is a group of learners. Only its expiry changes after it is created.
+// Roster is a group of learners. Only its expiry and its key change after it is created.
 type Roster struct {
 	ID      string    `json:"id"`
 	Kind    Kind      `json:"kind"`
@@ -59,6 +59,8 @@ type Store interface {
 	List(ctx context.Context, kind Kind) ([]Roster, error)
 	// Renew postpones the expiry of a roster and its rows, if it exists and would expire earlier.
 	Renew(ctx context.Context, id string, expires time.Time) error
+	// SetKeyHash replaces the hash of a roster's key, or returns ErrNotFound.
+	SetKeyHash(ctx context.Context, id, hash string) error
 	// Delete erases a roster and its rows, if it exists.
 	Delete(ctx context.Context, id string) error
 

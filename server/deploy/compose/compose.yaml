@@ -15,6 +15,7 @@ x-server: &server
     LOCKSTEP_REDIS: redis://redis:6379
     LOCKSTEP_REDIS_PASSWORD: ${REDIS_PASSWORD:?set REDIS_PASSWORD in .env}
     LOCKSTEP_INSTRUCTOR_TOKEN: ${INSTRUCTOR_TOKEN:-}
+    LOCKSTEP_HOST_KEY: ${HOST_KEY:-}
     LOCKSTEP_TRUSTED_PROXY: &subnet ${SUBNET:-172.30.90.0/24}
   volumes:
     - ./data:/data:ro # your own lessons go in ./data/lessons

@@ -8,6 +8,7 @@ import (
 
 	"lockstep/server/classroom/classes"
 	"lockstep/server/classroom/room"
+	"lockstep/server/classroom/roomserver"
 	"lockstep/server/connections/fairqueue"
 	"lockstep/server/site"
 	"lockstep/web/text/phrase"
@@ -23,12 +24,13 @@ type classView struct {
 	Failed  string // the form that failed: "find" or "create"
 	Typed   string // the text submitted in that form
 
-	Class    classes.Class
-	Taught   []*classes.Managed // the classes that this browser may manage
-	Table    *classTable
-	Token    bool // creating a class needs the instructor token
-	Excluded bool // this browser cannot create a class
-	ByTicket bool // this browser manages the class without its key
+	Class      classes.Class
+	Taught     []*classes.Managed // the classes that this browser may manage
+	Table      *classTable
+	Token      bool // creating a class needs the instructor token
+	Excluded   bool // this browser cannot create a class
+	ByTicket   bool // this browser manages the class without its key
+	HasHostKey bool // the host can replace a lost link
 }
 
 // Limit returns the named limit, for display on the class pages.
@@ -51,6 +53,7 @@ func (c *classView) Expiry() string { return c.Class.Expires.UTC().Format("2006-
 type classPages struct {
 	classes   *classes.Service
 	gate      *instructorGate
+	hostKey   *roomserver.TokenGate // nil if the host has set none
 	hasRooms  bool
 	outliner  *outliner
 	content   *roomContent
@@ -76,7 +79,7 @@ func (p *classPages) register(mux *http.ServeMux) {
 		mux.HandleFunc("POST "+at, p.form(p.create))
 		mux.HandleFunc("GET "+at+"/{code}", p.serveInvitation)
 		mux.HandleFunc("GET "+at+"/{code}/table", p.managed(p.serveTable))
-		mux.HandleFunc("POST "+at+"/{code}/table", p.form(p.managed(p.manage)))
+		mux.HandleFunc("POST "+at+"/{code}/table", p.form(p.withHostKey(p.managed(p.manage))))
 		mux.HandleFunc("GET "+at+"/{code}/results.csv", p.managed(p.serveCSV))
 	}
 }
@@ -114,6 +117,7 @@ func (p *classPages) show(w http.ResponseWriter, r *http.Request, status int, co
 	content.Token = p.gate.asksToken(r)
 	content.Excluded = p.gate.excludes(r)
 	content.ByTicket = p.gate.managesAll(p.classes, r)
+	content.HasHostKey = p.hostKey != nil
 	if content.Page == "index" {
 		content.Taught = p.gate.taughtClasses(p.classes, r)
 	}

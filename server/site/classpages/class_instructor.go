@@ -16,7 +16,7 @@ import (
 func (p *classPages) create(w http.ResponseWriter, r *http.Request) {
 	r = keyring.WithSecret(r)
 	title := r.PostForm.Get("title")
-	class, key, err := p.admitAndCreate(r, title)
+	class, key, err := p.admitAndCreate(w, r, title)
 	if err != nil {
 		status, _, problem := p.responder.explain(r, err)
 		p.show(w, r, status, &classView{Page: "index", Failed: "create", Problem: problem, Typed: title})
@@ -27,8 +27,8 @@ func (p *classPages) create(w http.ResponseWriter, r *http.Request) {
 }
 
 // admitAndCreate checks that the browser is an instructor's, and creates a class. key is its instructor key.
-func (p *classPages) admitAndCreate(r *http.Request, title string) (class classes.Class, key string, err error) {
-	_, err = p.gate.admit(r)
+func (p *classPages) admitAndCreate(w http.ResponseWriter, r *http.Request, title string) (class classes.Class, key string, err error) {
+	_, err = p.gate.admit(w, r)
 	switch {
 	case errors.Is(err, instructorOnly):
 		return classes.Class{}, "", err
@@ -39,7 +39,7 @@ func (p *classPages) admitAndCreate(r *http.Request, title string) (class classe
 	}
 
 	address := "" // instructors who have the token or a ticket are not throttled
-	if !p.gate.hasToken && !p.gate.hasTicket(r) {
+	if !p.gate.hasToken() && !p.gate.hasTicket(r) {
 		address = fairqueue.ClientID(r.RemoteAddr)
 	}
 	newKey := func(code room.Code) string { return keyring.Classes.NewKey(r, code) }

@@ -34,6 +34,7 @@ type classTable struct {
 
 	Invitation  string // an absolute URL
 	KeyLink     string // likewise; empty if the browser lacks the class's key
+	HasNewLink  bool   // the host has just replaced KeyLink
 	QR          qrView // encodes the invitation URL
 	Root        string // the URL that both links start with
 	Unreachable string // why other devices cannot open the invitation URL, or ""
@@ -97,7 +98,7 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 		Columns:  begunLessons(outline, records),
 		Topics:   presentableLessons(p.outliner.course, lang),
 		Groups:   attemptedTaskGroups(p.phrases[lang], outline, records),
-		Missed:   gradebook.MostMissed(outline, records, maxMissedQuestions),
+		Missed:   gradebook.MostMissed(p.quotable(lang, outline), records, maxMissedQuestions),
 
 		Games:         results.games,
 		Talks:         results.talks,
@@ -113,9 +114,22 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 	}
 	if r.key != "" {
 		table.KeyLink = root + lang + "/class/" + code + "/table#key=" + r.key
+		table.HasNewLink = r.URL.Query().Has(newLinkQuery)
 	}
 	p.show(w, r.Request, http.StatusOK, &classView{Page: "table", Class: r.class.Class, Table: table})
 	return nil
+}
+
+// quotable returns the outline whose questions the page may quote. Where anybody can create a class, that
+// leaves out those of private talks.
+func (p *classPages) quotable(lang string, outline *gradebook.Outline) *gradebook.Outline {
+	if !p.gate.refusesPrivateTalks() {
+		return outline
+	}
+	isPrivate := func(q *gradebook.Question) bool { return p.content.private.isPrivateFile(lang, q.Lesson.Slug) }
+	public := *outline
+	public.Questions = slices.DeleteFunc(slices.Clone(outline.Questions), isPrivate)
+	return &public
 }
 
 func learnerRows(outline *gradebook.Outline, learners []classes.Learner) []learnerRow {

@@ -14,4 +14,5 @@
 //	roomLoader      the room that a request names
 //	roomContent     the lessons, talks and scenarios that a room presents
 //	instructorGate  who may open a room, create a class or read a private talk
+//	privateTalks    which talks are an instructor's own
 package classpages

@@ -15,13 +15,13 @@ type feature interface {
 
 // Register adds the routes of rooms, classes and talks to mux, as far as c enables them. It is a [site.Classroom].
 func Register(mux *http.ServeMux, c *site.Config, shared site.Shared) site.TalkGuard {
-	content := newRoomContent(c, shared.Stage)
+	content := newRoomContent(c, shared)
 
 	inRooms, loader := roomFeatures(c, shared, content)
 	for _, f := range slices.Concat(inRooms, classFeatures(c, shared, content, loader)) {
 		f.register(mux)
 	}
-	return newPrivateTalks(c, shared.Layout, shared.Errors)
+	return content.private
 }
 
 // roomFeatures returns the pages of rooms, and the loader that finds a request's room. Both are
@@ -33,7 +33,7 @@ func roomFeatures(c *site.Config, shared site.Shared, content *roomContent) ([]f
 
 	forms := &joinForms{layout: shared.Layout, errors: shared.Errors}
 	loader := &roomLoader{rooms: c.Rooms, forms: forms, errors: shared.Errors, log: c.Log}
-	gate := newInstructorGate(c)
+	gate := content.private.gate
 	classRooms := &classRooms{classes: c.KeptClasses(), rooms: c.Rooms, gate: gate}
 	pages := &roomPages{
 		classes:  classRooms,
@@ -54,6 +54,7 @@ func roomFeatures(c *site.Config, shared site.Shared, content *roomContent) ([]f
 			classes: classRooms,
 			rooms:   c.Rooms,
 			gate:    gate,
+			private: content.private,
 			ready:   c.Ready,
 			content: content,
 			forms:   forms,
@@ -62,6 +63,7 @@ func roomFeatures(c *site.Config, shared site.Shared, content *roomContent) ([]f
 		},
 		&roomActions{
 			content: content,
+			private: content.private,
 			classes: classRooms,
 			loader:  loader,
 			forms:   forms,
@@ -101,7 +103,7 @@ func classFeatures(c *site.Config, shared site.Shared, content *roomContent, loa
 	if c.Classes == nil {
 		return nil
 	}
-	gate := newInstructorGate(c)
+	gate := content.private.gate
 	outliner := &outliner{course: c.Course, phrases: c.Phrases, log: c.Log}
 	grader := &attemptGrader{exercises: shared.Exercises, runs: c.Runs, phrases: c.Phrases}
 	responder := &classResponder{phrases: c.Phrases, log: c.Log}
@@ -126,6 +128,7 @@ func classFeatures(c *site.Config, shared site.Shared, content *roomContent, loa
 		&classPages{
 			classes:   c.Classes,
 			gate:      gate,
+			hostKey:   c.HostKey,
 			hasRooms:  c.Rooms != nil,
 			outliner:  outliner,
 			content:   content,

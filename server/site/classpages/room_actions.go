@@ -21,6 +21,7 @@ const maxKeyForm = 4 << 10
 type roomActions struct {
 	loader  *roomLoader
 	content *roomContent
+	private *privateTalks
 	classes *classRooms
 	forms   *joinForms
 	library *scenario.Library

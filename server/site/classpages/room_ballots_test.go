@@ -16,7 +16,7 @@ func roundsContent(t *testing.T, game string) *roomContent {
 		"breaking.en.md": {Data: []byte(sitetest.ChallengeLesson)}, "game.en.md": {Data: []byte(game)},
 		"playground.yaml": {Data: []byte("rounds: game\ngroups: []\n")},
 	}).config
-	return newRoomContent(&c, buildSite(t, c).shared.Stage)
+	return newRoomContent(&c, buildSite(t, c).shared)
 }
 
 func topicOfRounds(t *testing.T, game string) room.Topic {

@@ -25,6 +25,7 @@ import (
 type roomContent struct {
 	course  *lesson.Course
 	talks   []*talks.Talk
+	private *privateTalks
 	library *scenario.Library
 	phrases map[string]phrase.Catalog
 	runs    site.Runs
@@ -35,14 +36,15 @@ type roomContent struct {
 	sameEditions sync.Map // of showsSameFigure, which takes runs to compute
 }
 
-func newRoomContent(c *site.Config, stage *site.StageBuilder) *roomContent {
+func newRoomContent(c *site.Config, shared site.Shared) *roomContent {
 	content := &roomContent{
 		course:  c.Course,
 		talks:   c.Talks,
+		private: newPrivateTalks(c, shared.Layout, shared.Errors),
 		library: c.Library,
 		phrases: c.Phrases,
 		runs:    c.Runs,
-		stage:   stage,
+		stage:   shared.Stage,
 		log:     c.Log,
 	}
 	content.ballots = &ballot.Book{

@@ -31,7 +31,7 @@ func TestStoredRoomKeepsFiguresWhoseProgramsWereReworded(t *testing.T) {
 	pool := runs.NewLibraryPool(1, 1<<24, library)
 	defer pool.Close(t.Context())
 	c.Runs = pool
-	content := newRoomContent(&c, buildSite(t, c).shared.Stage)
+	content := newRoomContent(&c, buildSite(t, c).shared)
 	for _, slug := range []string{"cache-aside", "write-through", "cache-stampede", "thundering-herds", "streams", "rate-limiting"} {
 		l, _ := c.Course.Lesson("en", slug)
 		for _, scene := range site.PlayedLesson(c.Log, l).Scenes {

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
-	"path"
 	"strings"
 
+	"lockstep/server/classroom/classes"
 	"lockstep/server/classroom/room"
 	"lockstep/server/classroom/roomserver"
 	"lockstep/server/site"
@@ -137,24 +137,31 @@ func (f *joinForms) serveKeyForm(v *roomRequest, status int, problem string) {
 
 // An instructorPage is a request that only an instructor may make.
 type instructorPage struct {
-	path   string        // below the language's root; the form for the token posts to it
+	target string        // the path below the language's root to which the form for the token posts
 	phrase string        // the key of its title; that of its introduction adds ".about"
 	fields []hiddenField // what the form must send again
 }
 
-// serveRefusal explains an error of [instructorGate.admit], and asks for the token if the server has one.
+// serveRefusal explains an error of [instructorGate.admitToTalk], and asks for the token if the server has one.
 func (f *joinForms) serveRefusal(w http.ResponseWriter, r *http.Request, err error, page instructorPage) {
-	v := &joinData{View: f.layout.View(site.LangOf(r), page.path)}
+	lang := site.LangOf(r)
+	rest := strings.TrimPrefix(r.URL.EscapedPath(), "/"+lang+"/")
+	if len(rest) > site.MaxPathLength {
+		f.errors.Serve(w, r, http.StatusNotFound)
+		return
+	}
+
+	v := &joinData{View: f.layout.View(lang, rest)}
 	v.Join = &joinView{Title: v.Say(page.phrase), About: v.Say(page.phrase + ".about")}
-	if errors.Is(err, instructorOnly) {
-		v.Join.Problem = v.Say("site.class.error.instructor")
+	if refusal, ok := errors.AsType[classes.Refusal](err); ok {
+		v.Join.Problem = v.Say("site.class.error." + string(refusal))
 		v.Join.Refused = true
 		f.write(w, v, http.StatusForbidden)
 		return
 	}
 
 	v.Join.AsksToken = true
-	v.Join.Action = url.PathEscape(path.Base(page.path))
+	v.Join.Action = strings.Repeat("../", strings.Count(rest, "/")) + (&url.URL{Path: page.target}).EscapedPath()
 	v.Join.Fields = page.fields
 
 	status := http.StatusForbidden

@@ -22,6 +22,7 @@ const maxOpenForm = 256 << 10
 type roomOpener struct {
 	rooms   site.Rooms
 	gate    *instructorGate
+	private *privateTalks
 	ready   func() error // reports why rooms cannot be stored; nil for always ready
 	content *roomContent
 	classes *classRooms
@@ -51,7 +52,11 @@ func (o *roomOpener) open(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	r = keyring.WithSecret(r)
-	admitted, err := o.gate.admit(r)
+	admit := o.gate.admit
+	if o.private.revealedBy(lang, r.PostForm.Get("talk"), start.Scenes) {
+		admit = o.gate.admitToTalk
+	}
+	admitted, err := admit(w, r)
 	if err != nil {
 		o.serveRefusal(w, r, err)
 		return
@@ -85,7 +90,7 @@ func (o *roomOpener) open(w http.ResponseWriter, r *http.Request) {
 
 // serveRefusal refuses to open a room, or asks for the instructor token and keeps the request's other fields.
 func (o *roomOpener) serveRefusal(w http.ResponseWriter, r *http.Request, err error) {
-	page := instructorPage{path: "room/open", phrase: "room.open"}
+	page := instructorPage{target: "room/open", phrase: "room.open"}
 	for _, name := range []string{"talk", "scene", "lesson", "fragment", "class"} {
 		page.fields = append(page.fields, hiddenField{Name: name, Value: r.PostForm.Get(name)})
 	}

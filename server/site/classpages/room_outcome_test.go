@@ -23,7 +23,7 @@ type polledRoom struct {
 }
 
 func newPolledRoom(t *testing.T) polledRoom {
-	c := ownTalkConfig(t)
+	c := withClasses(t, newTalkRooms(t).site.config)
 	c.Demos = livepage.NewHost(c.Rooms.(*roomserver.Rooms), new(countingLauncher))
 	s := roomSite{t, buildSite(t, c)}
 	code, owner := s.open(url.Values{"talk": {"week-3"}})

@@ -160,7 +160,13 @@ func (c *roomContent) addTalkNotes(req *roomRequest, rows []roomSlide) {
 		return
 	}
 
-	notes := talks.Notes(c.talks, c.talkOf(req), l, req.lang)
+	shown := slices.DeleteFunc(slices.Clone(c.talks), func(t *talks.Talk) bool { return !c.private.showsNotesOf(t) })
+	given := c.talkOf(req)
+	if !slices.Contains(shown, given) {
+		given = nil
+	}
+
+	notes := talks.Notes(shown, given, l, req.lang)
 	for i, row := range rows {
 		var paragraphs template.HTML
 		for _, text := range notes[row.ID] {

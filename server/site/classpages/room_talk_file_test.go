@@ -38,6 +38,7 @@ func newTalkRooms(t *testing.T) roomSite {
 	}
 	c := newSiteWithLessons(t, files).config
 	c.Rooms = newRoomSite(t, "").site.config.Rooms
+	c.ForAuthor = true
 	var err error
 	if c.Talks, err = talks.Load(nil, files, c.Course); err != nil {
 		t.Fatal(err)
@@ -82,7 +83,7 @@ func TestATalkPlacesItsRoundAndDemo(t *testing.T) {
 func TestAnOpinionPollIsNeitherGradedNorSaved(t *testing.T) {
 	s := newTalkRooms(t)
 	c := s.site.config
-	content := newRoomContent(&c, buildSite(t, c).shared.Stage)
+	content := newRoomContent(&c, buildSite(t, c).shared)
 	topic, _ := content.topic("en", "", "", "w")
 	i := slices.IndexFunc(topic.Questions, func(q room.Question) bool { return q.ID == "w/runs" })
 	if i < 0 || topic.Questions[i].Right != -1 || topic.Questions[i].Saved != nil || len(topic.Questions[i].Options) != 2 {

@@ -87,7 +87,8 @@ func (s roomSite) open(form url.Values) (code string, key *http.Cookie) {
 	if r.StatusCode != http.StatusSeeOther || !ok || len(r.Cookies()) == 0 {
 		s.t.Fatalf("opening a room: status %d, location %q, cookies %v", r.StatusCode, r.Header.Get("Location"), r.Cookies())
 	}
-	return code, r.Cookies()[0]
+	cookies := r.Cookies()
+	return code, cookies[slices.IndexFunc(cookies, func(c *http.Cookie) bool { return c.Name != instructorCookie })]
 }
 
 var sceneForm = url.Values{"scene": {"habit-uncounted"}}

@@ -54,6 +54,8 @@ func (a *roomActions) ownerCommand(do func(*roomRequest) error) http.HandlerFunc
 		v.r.Body = http.MaxBytesReader(v.w, v.r.Body, maxKeyForm)
 		err := do(v)
 		switch refusal, refused := errors.AsType[room.Refusal](err); {
+		case refusal == talkIsPrivate:
+			http.Error(v.w, string(refusal), http.StatusForbidden)
 		case refused:
 			http.Error(v.w, string(refusal), http.StatusConflict)
 		case err != nil:
@@ -67,10 +69,29 @@ func (a *roomActions) ownerCommand(do func(*roomRequest) error) http.HandlerFunc
 
 // move presents the lesson or the scenario that the form names. With prepare, it only adds it to the room.
 func (a *roomActions) move(v *roomRequest) error {
-	topic, ok := a.content.topic(v.roomLang, v.r.PostFormValue("scene"), "", v.r.PostFormValue("lesson"))
+	slug := v.r.PostFormValue("lesson")
+	if !a.mayContinueWith(v, slug) {
+		return talkIsPrivate
+	}
+
+	topic, ok := a.content.topic(v.roomLang, v.r.PostFormValue("scene"), "", slug)
 	if !ok {
 		return room.NoScene
 	}
 	topic.Prepared = v.r.PostFormValue("prepare") != ""
 	return v.room.MoveTo(topic)
+}
+
+// talkIsPrivate refuses a presenter who may not read the talk's notes.
+const talkIsPrivate room.Refusal = "private-talk"
+
+// mayContinueWith reports whether a room's presenter may move it to a lesson. A private talk needs an
+// instructor, unless the room has it already.
+func (a *roomActions) mayContinueWith(v *roomRequest, slug string) bool {
+	isInRoom := slices.ContainsFunc(v.scenes, func(s room.Scene) bool { return s.Lesson == slug })
+	if isInRoom || !a.private.isPrivateFile(v.roomLang, slug) {
+		return true
+	}
+	_, err := a.private.gate.admitToTalk(v.w, v.r)
+	return err == nil
 }

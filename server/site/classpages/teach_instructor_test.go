@@ -2,6 +2,7 @@ package classpages
 
 import (
 	"log/slog"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -14,7 +15,11 @@ import (
 )
 
 // ownTalkConfig has the instructor's own talk week-3, in the file w.
-func ownTalkConfig(t *testing.T) site.Config { return withClasses(t, newTalkRooms(t).site.config) }
+func ownTalkConfig(t *testing.T) site.Config {
+	c := withClasses(t, newTalkRooms(t).site.config)
+	c.ForAuthor = false
+	return c
+}
 
 // instructorRequests are those that lockstep teach refuses to learners, with the status of a success.
 var instructorRequests = []struct {
@@ -103,12 +108,7 @@ func TestLearnersSeeATalkWithoutItsNotes(t *testing.T) {
 	}
 }
 
-func TestOnlyOwnTalksBehindAGateArePrivate(t *testing.T) {
-	hosted := ownTalkConfig(t)
-	if r := (roomSite{t, buildSite(t, hosted)}).do("GET", "/en/lesson/w", nil); r.StatusCode != http.StatusOK {
-		t.Errorf("a hosted server's talk has status %d, want 200", r.StatusCode)
-	}
-
+func TestABuiltInTalkIsPublic(t *testing.T) {
 	builtIn := ownTalkConfig(t)
 	l, _ := builtIn.Course.Lesson("en", "w")
 	l.Custom = false
@@ -140,36 +140,60 @@ func TestAHostedServerWithATokenKeepsOwnTalksPrivate(t *testing.T) {
 	if got := s.do("GET", "/en/lesson/w", nil).StatusCode; got != http.StatusForbidden {
 		t.Errorf("without the form: status %d, want 403", got)
 	}
+}
 
-	inTalk := strings.NewReplacer("{slug}", "w", "{scene}", "slow", "{id}", "why", "{$}", "")
-	for _, route := range s.site.routes() {
-		path, isGet := strings.CutPrefix(route, "GET ")
-		if !isGet || !strings.Contains(path, "{slug}") {
-			continue
+func TestABrowserEntersTheTokenOnce(t *testing.T) {
+	for _, first := range instructorRequests {
+		c := ownTalkConfig(t)
+		c.Token = "sesame"
+		s := roomSite{t, buildSite(t, c)}
+
+		form := url.Values{"token": {"sesame"}}
+		maps.Copy(form, first.form)
+		cookies := s.do("POST", first.path, form).Cookies()
+		i := slices.IndexFunc(cookies, func(c *http.Cookie) bool { return c.Name == instructorCookie })
+		if i < 0 {
+			t.Fatalf("to %s with the token sets no cookie", first.name)
 		}
-		if page := readBody(t, s.do("GET", inTalk.Replace(path), nil)); strings.Contains(page, "Spoken") {
-			t.Errorf("%s has the speaker's notes", route)
+		if lasts := cookies[i].MaxAge != 0 || !cookies[i].Expires.IsZero(); lasts {
+			t.Errorf("the cookie outlasts the browser: %v", cookies[i])
+		}
+
+		for _, next := range instructorRequests {
+			if next.name == first.name { // the site has space for one class
+				continue
+			}
+			if got := s.do("POST", next.path, next.form, cookies[i]).StatusCode; got != next.status {
+				t.Errorf("to %s after the first request: status %d, want %d", next.name, got, next.status)
+			}
+		}
+		if strings.Contains(readBody(t, s.do("GET", "/en/class", nil, cookies[i])), `name="token"`) {
+			t.Error("the form for a new class asks for the token again")
 		}
 	}
 }
 
-// Package site tests that the tutor does not read a private talk.
-func TestAnOwnTalkIsPrivateBehindEitherGate(t *testing.T) {
-	c := ownTalkConfig(t)
-	talk, _ := c.Course.Lesson("en", "w")
-	isPrivate := func() bool { return newPrivateTalks(&c, nil, nil).IsPrivate(talk) }
+func TestTheTokensCookieEndsWithTheTokenOrTheSecret(t *testing.T) {
+	serve := func(token, secret string) roomSite {
+		c := ownTalkConfig(t)
+		c.Token = token
+		c.TokenKey = func() []byte { return []byte(secret) }
+		return roomSite{t, buildSite(t, c)}
+	}
+	cookie := serve("sesame", "secret").do("POST", "/en/lesson/w", url.Values{"token": {"sesame"}}).Cookies()[0]
 
-	if isPrivate() {
-		t.Error("on a hosted server, the talk is private")
-	}
-	c.Token = "sesame"
-	if !isPrivate() {
-		t.Error("on a server with a token, the talk is public")
-	}
-	c.Token = ""
-	c.Laptop = newLaptopSite(t, new(clientaddr.Middleware)).laptop
-	if !isPrivate() {
-		t.Error("under teach, the talk is public")
+	for _, c := range []struct {
+		name, token, secret string
+		want                int
+	}{
+		{"a restart", "sesame", "secret", http.StatusOK},
+		{"another token", "barley", "secret", http.StatusForbidden},
+		{"no token", "", "secret", http.StatusForbidden},
+		{"another server", "sesame", "other", http.StatusForbidden},
+	} {
+		if got := serve(c.token, c.secret).do("GET", "/en/lesson/w", nil, cookie).StatusCode; got != c.want {
+			t.Errorf("after %s: status %d, want %d", c.name, got, c.want)
+		}
 	}
 }
 

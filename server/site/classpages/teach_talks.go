@@ -2,7 +2,9 @@ package classpages
 
 import (
 	"net/http"
+	"slices"
 
+	"lockstep/server/classroom/room"
 	"lockstep/server/course/lesson"
 	"lockstep/server/course/talks"
 	"lockstep/server/site"
@@ -11,18 +13,25 @@ import (
 // privateTalks guards the instructor's own talks. A talk's page has the speaker's notes and the answers to
 // its polls, so learners get only the slides, in a room. Built-in talks are public.
 type privateTalks struct {
-	talks []*talks.Talk
-	gate  *instructorGate
-	forms *joinForms
+	course *lesson.Course
+	talks  []*talks.Talk
+	gate   *instructorGate
+	forms  *joinForms
 }
 
 func newPrivateTalks(c *site.Config, layout *site.PageLayout, errors *site.ErrorPages) *privateTalks {
-	return &privateTalks{talks: c.Talks, gate: newInstructorGate(c), forms: &joinForms{layout: layout, errors: errors}}
+	return &privateTalks{
+		course: c.Course,
+		talks:  c.Talks,
+		gate:   newInstructorGate(c),
+		forms:  &joinForms{layout: layout, errors: errors},
+	}
 }
 
-// IsPrivate reports whether l, which may be nil, is a private talk.
+// IsPrivate reports whether l, which may be nil, is a private talk. A file that the playground plays as its
+// rounds is public.
 func (p *privateTalks) IsPrivate(l *lesson.Lesson) bool {
-	if p.gate.admitsEveryone() || l == nil || l.Talk == nil {
+	if l == nil || l.Talk == nil || l.IsRounds {
 		return false
 	}
 	talk := talks.Find(p.talks, l.Talk.ID)
@@ -30,20 +39,42 @@ func (p *privateTalks) IsPrivate(l *lesson.Lesson) bool {
 	return l.Custom || replacesBuiltIn
 }
 
-// TakesToken reports whether a talk's page accepts a form with the instructor token.
-func (p *privateTalks) TakesToken() bool { return p.gate.hasToken }
+// isPrivateFile reports whether a slug names a private talk.
+func (p *privateTalks) isPrivateFile(lang, slug string) bool {
+	l, _ := p.course.Lesson(lang, slug)
+	return p.IsPrivate(l)
+}
 
-// Admit reports whether a request may read a lesson's page, and otherwise responds with the refusal.
-func (p *privateTalks) Admit(w http.ResponseWriter, r *http.Request, l *lesson.Lesson) bool {
-	if !p.IsPrivate(l) {
+// revealedBy reports whether a new room would show a private talk to its presenter. The room has the given
+// scenes, and opens with the talk talkID, if that is not empty. A talk in talks.yaml has only public scenes,
+// but notes of its own.
+func (p *privateTalks) revealedBy(lang, talkID string, scenes []room.Scene) bool {
+	if talk := talks.Find(p.talks, talkID); talk != nil && !talk.BuiltIn {
+		return true
+	}
+	return slices.ContainsFunc(scenes, func(s room.Scene) bool { return p.isPrivateFile(lang, s.Lesson) })
+}
+
+// showsNotesOf reports whether a room's presenter may read a talk's notes on the slides of public lessons.
+// Where anybody can open a room on those lessons, that holds only for a built-in talk.
+func (p *privateTalks) showsNotesOf(talk *talks.Talk) bool {
+	return talk.BuiltIn || !p.gate.refusesPrivateTalks()
+}
+
+// TakesToken reports whether a talk's page accepts a form with the instructor token.
+func (p *privateTalks) TakesToken() bool { return p.gate.hasToken() }
+
+// Admit reports whether a request may see any part of a lesson, and otherwise responds with the refusal.
+func (p *privateTalks) Admit(w http.ResponseWriter, r *http.Request, slug string) bool {
+	if !p.isPrivateFile(site.LangOf(r), slug) {
 		return true
 	}
 
 	r.Body = http.MaxBytesReader(w, r.Body, maxKeyForm)
 	r.ParseForm() // an unreadable form has no token
-	_, err := p.gate.admit(r)
+	_, err := p.gate.admitToTalk(w, r)
 	if err != nil {
-		p.forms.serveRefusal(w, r, err, instructorPage{path: "lesson/" + l.Slug, phrase: "site.teach.private"})
+		p.forms.serveRefusal(w, r, err, instructorPage{target: "lesson/" + slug, phrase: "site.teach.private"})
 	}
 	return err == nil
 }

@@ -17,21 +17,53 @@ import (
 // on the machine that restores the backup. It leaves out what has no content: broken links, links
 // to an enclosing folder, pipes and devices.
 func BackupFolder(ctx context.Context, source, target string) error {
+	return createFolder(target, func(temp string) error {
+		tempInfo, err := os.Stat(temp) // it may be inside source
+		if err != nil {
+			return err
+		}
+		sourceInfo, err := os.Stat(source)
+		if err != nil {
+			return err
+		}
+		return copyEntries(ctx, source, temp, []fs.FileInfo{tempInfo, sourceInfo})
+	})
+}
+
+// BackupFiles is [BackupFolder] for some of a folder's files, whose names are as in [fs.FS].
+func BackupFiles(ctx context.Context, source string, names []string, target string) error {
+	return createFolder(target, func(temp string) error {
+		for _, name := range names {
+			if err := ctx.Err(); err != nil {
+				return err
+			}
+			copied := filepath.Join(temp, filepath.FromSlash(name))
+			if err := os.MkdirAll(filepath.Dir(copied), 0o755); err != nil {
+				return err
+			}
+			if err := copyFile(filepath.Join(source, filepath.FromSlash(name)), copied); err != nil {
+				return err
+			}
+		}
+
+		return filepath.WalkDir(temp, func(path string, entry fs.DirEntry, err error) error {
+			if err != nil || !entry.IsDir() {
+				return err
+			}
+			return syncDir(path)
+		})
+	})
+}
+
+// createFolder has fill write a temporary folder, and then renames it to target.
+func createFolder(target string, fill func(temp string) error) error {
 	temp, err := os.MkdirTemp(filepath.Dir(target), ".lockstep-backup-*")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(temp)
 
-	tempInfo, err := os.Stat(temp) // it may be inside source
-	if err != nil {
-		return err
-	}
-	sourceInfo, err := os.Stat(source)
-	if err != nil {
-		return err
-	}
-	if err := copyEntries(ctx, source, temp, []fs.FileInfo{tempInfo, sourceInfo}); err != nil {
+	if err := fill(temp); err != nil {
 		return err
 	}
 	return os.Rename(temp, target)

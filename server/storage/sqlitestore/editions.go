@@ -19,9 +19,7 @@ func (s *Store) SyncEditions(archive *editions.Archive) error {
 		}
 		return nil
 	}
-	if err := s.transact(insert); IsDiskFull(err) {
-		s.submit(true, insert, func(error) {}) // the writer reports the error and retries
-	} else if err != nil {
+	if err := s.transactOrRetry(insert); err != nil {
 		return err
 	}
 	stored, err := s.Editions()

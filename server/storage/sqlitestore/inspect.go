@@ -57,13 +57,15 @@ func findData(dir string) (bool, error) {
 
 	now := sql.Named("now", time.Now().UnixMilli())
 	for table, query := range dataQueries {
-		var hasTable, hasRows bool
-		if err := db.QueryRow("SELECT EXISTS (SELECT 1 FROM sqlite_master WHERE name = ?)", table).Scan(&hasTable); err != nil {
+		exists, err := hasTable(db, table)
+		if err != nil {
 			return false, err
 		}
-		if !hasTable {
+		if !exists {
 			continue
 		}
+
+		var hasRows bool
 		if err := db.QueryRow("SELECT EXISTS ("+query+")", now).Scan(&hasRows); err != nil {
 			return false, err
 		}
@@ -72,4 +74,9 @@ func findData(dir string) (bool, error) {
 		}
 	}
 	return false, nil
+}
+
+func hasTable(db *sql.DB, name string) (exists bool, err error) {
+	err = db.QueryRow("SELECT EXISTS (SELECT 1 FROM sqlite_master WHERE name = ?)", name).Scan(&exists)
+	return exists, err
 }

@@ -50,6 +50,10 @@ CREATE INDEX pairing_expires ON pairing (expires);
 CREATE TABLE roster (id TEXT PRIMARY KEY, kind TEXT NOT NULL, title TEXT NOT NULL, key_hash TEXT NOT NULL, expires INTEGER NOT NULL) WITHOUT ROWID;
 CREATE INDEX roster_expires ON roster (expires);
 CREATE TABLE roster_row (roster TEXT, id TEXT, name TEXT NOT NULL, version INTEGER NOT NULL, data BLOB NOT NULL, PRIMARY KEY (roster, id));
+`, `
+-- Each has at most one row.
+CREATE TABLE secret (id INTEGER PRIMARY KEY CHECK (id = 1), value TEXT NOT NULL);
+CREATE TABLE lessons_folder (id INTEGER PRIMARY KEY CHECK (id = 1), path TEXT NOT NULL, in_use INTEGER NOT NULL);
 `}
 
 // lockTimeout is how long a starting server waits for its predecessor to release the folder.

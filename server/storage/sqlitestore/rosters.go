@@ -126,6 +126,20 @@ func (s rosterStore) Renew(ctx context.Context, id string, expires time.Time) er
 	})
 }
 
+func (s rosterStore) SetKeyHash(ctx context.Context, id, hash string) error {
+	return s.write(ctx, func(tx *sql.Tx) (refusal, err error) {
+		result, err := tx.Exec("UPDATE roster SET key_hash = ? WHERE id = ?", hash, id)
+		if err != nil {
+			return nil, err
+		}
+		changed, err := result.RowsAffected()
+		if changed == 0 {
+			return roster.ErrNotFound, err
+		}
+		return nil, err
+	})
+}
+
 func (s rosterStore) Delete(ctx context.Context, id string) error {
 	return s.erase(ctx, "DELETE FROM roster_row WHERE roster = ?1; DELETE FROM roster WHERE id = ?1", id)
 }

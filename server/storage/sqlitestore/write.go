@@ -152,3 +152,14 @@ func (s *Store) transact(do func(*sql.Tx) error) error {
 	}
 	return nil
 }
+
+// transactOrRetry is transact for a write that must not keep a server with a full disk from starting. The
+// writer then reports the error and retries.
+func (s *Store) transactOrRetry(do func(*sql.Tx) error) error {
+	err := s.transact(do)
+	if IsDiskFull(err) {
+		s.submit(true, do, func(error) {})
+		return nil
+	}
+	return err
+}

@@ -16,9 +16,39 @@ import (
 	"lockstep/web/wire"
 )
 
+// EnterToken gives the server its instructor token, so that the later requests of [Server.Get],
+// [Server.Expect] and [Server.Submit] are an instructor's.
+func (s *Server) EnterToken(t *testing.T, token string) *Server {
+	t.Helper()
+	s.instructor = s.Submit(t, "/en/class", "token="+token, "lockstep-instructor").String() // without a title, it creates no class
+	return s
+}
+
+// Submit posts a form, and returns the name and value of the cookie with the given prefix that the reply sets.
+func (s *Server) Submit(t *testing.T, path, form, cookiePrefix string) *http.Cookie {
+	t.Helper()
+	r, err := http.NewRequest("POST", s.URL+path[1:], strings.NewReader(form))
+	MustSucceed(t, err)
+	r.Header = http.Header{"Cookie": {s.instructor}, "Content-Type": {"application/x-www-form-urlencoded"}}
+	response, err := http.DefaultTransport.RoundTrip(r)
+	MustSucceed(t, err)
+	response.Body.Close()
+
+	for _, cookie := range response.Cookies() {
+		if strings.HasPrefix(cookie.Name, cookiePrefix) && cookie.HttpOnly {
+			return &http.Cookie{Name: cookie.Name, Value: cookie.Value}
+		}
+	}
+	t.Fatalf("POST %s: status %d, without an HttpOnly cookie %s", path, response.StatusCode, cookiePrefix)
+	return nil
+}
+
 func (s *Server) Get(t *testing.T, path string) string {
 	t.Helper()
-	resp, err := http.Get(s.URL + path)
+	r, err := http.NewRequest("GET", s.URL+path, nil)
+	MustSucceed(t, err)
+	r.Header.Set("Cookie", s.instructor)
+	resp, err := http.DefaultClient.Do(r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +70,7 @@ func (s *Server) Expect(t *testing.T, status int, path, cookie, form string) str
 	}
 	r, err := http.NewRequest(method, s.URL+path[1:], strings.NewReader(form))
 	MustSucceed(t, err)
-	r.Header = http.Header{"Cookie": {cookie}, "Content-Type": {"application/x-www-form-urlencoded"}}
+	r.Header = http.Header{"Cookie": {cookie, s.instructor}, "Content-Type": {"application/x-www-form-urlencoded"}}
 	resp, err := http.DefaultTransport.RoundTrip(r)
 	MustSucceed(t, err)
 	defer resp.Body.Close()

@@ -3,7 +3,6 @@ package clitest
 import (
 	"encoding/json"
 	"html"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -13,13 +12,7 @@ import (
 
 func (s *Server) OpenRoomWith(t *testing.T, form string) (code, owner string) {
 	t.Helper()
-	r, err := http.NewRequest("POST", s.URL+"en/room/open", strings.NewReader(form))
-	MustSucceed(t, err)
-	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	response, err := http.DefaultTransport.RoundTrip(r)
-	MustSucceed(t, err)
-	response.Body.Close()
-	key := response.Cookies()[0]
+	key := s.Submit(t, "/en/room/open", form, "lockstep-room-")
 	return strings.TrimPrefix(key.Name, "lockstep-room-"), key.Name + "=" + key.Value
 }
 

@@ -37,6 +37,8 @@ type Server struct {
 	Stderr *bytes.Buffer // read it only after Stop
 
 	DemoKey string // set with --demos
+
+	instructor string // the cookie that EnterToken has earned
 }
 
 // Serve starts lockstep serve on a free port, with an empty data folder of its own. args can override both.
@@ -78,8 +80,8 @@ func (run Main) Serve(t *testing.T, args ...string) *Server {
 	return s
 }
 
-func (run Main) ServeWithoutExpiry(t *testing.T, dir string) *Server {
-	return run.Serve(t, "--data", dir, "--room-silence", "2562047h", "--room-keep", "2562047h")
+func (run Main) ServeWithoutExpiry(t *testing.T, dir string, args ...string) *Server {
+	return run.Serve(t, append(args, "--data", dir, "--room-silence", "2562047h", "--room-keep", "2562047h")...)
 }
 
 func (s *Server) WaitUntilReady(t *testing.T) {

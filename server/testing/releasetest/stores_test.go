@@ -44,7 +44,16 @@ func releasedCopy(t *testing.T, release string) string {
 }
 
 func serveReleasedSQLite(t *testing.T, release string, tables ...string) *testServer {
-	return serveWithoutExpiry(t, renewedData(t, release, tables...))
+	return serveReleased(t, renewedData(t, release, tables...))
+}
+
+// serveReleased serves a release's data folder. If that has an instructor's own talks, which need a token, the
+// requests are an instructor's.
+func serveReleased(t *testing.T, data string, args ...string) *testServer {
+	if _, err := os.Stat(filepath.Join(data, "lessons", "talks.yaml")); err != nil {
+		return serveWithoutExpiry(t, data, args...)
+	}
+	return serveWithoutExpiry(t, data, append(args, "--instructor-token", "sesame")...).EnterToken(t, "sesame")
 }
 
 // renewedData returns a copy of a release's data folder, after renewing the rows of the given
@@ -85,7 +94,7 @@ func serveReleasedRedis(t *testing.T, release string) *testServer {
 	mustSucceed(t, server.Admin(t).ConfigSet(t.Context(), "appendonly", "yes").Err()) // at the start, it would ignore the snapshot
 	expires := time.Now().Add(time.Hour).UTC()
 	mustSucceed(t, server.Admin(t).Eval(t.Context(), renewReleasedKeys, nil, expires.UnixMilli(), expires.Format(time.RFC3339)).Err())
-	s := serve(t, "--redis", server.URL(), "--data", filepath.Join(dir, "data"), "--room-silence", "2562047h", "--room-keep", "2562047h")
+	s := serveReleased(t, filepath.Join(dir, "data"), "--redis", server.URL())
 	s.WaitUntilReady(t)
 	return s
 }

@@ -19,6 +19,7 @@ func Run(t *testing.T, s roster.Store) {
 	t.Run("rows", func(t *testing.T) { testRows(t, s) })
 	t.Run("races", func(t *testing.T) { testRaces(t, s) })
 	t.Run("renewal", func(t *testing.T) { testRenewal(t, s) })
+	t.Run("keys", func(t *testing.T) { testKeys(t, s) })
 	t.Run("expiry", func(t *testing.T) { testExpiry(t, s) })
 }
 
@@ -170,4 +171,30 @@ func testExpiry(t *testing.T, s roster.Store) {
 	wantRows(t, s, brief.ID, 0)
 	want(t, s.Create(ctx, class(brief.ID), len(before)+1), nil) // its ID is free, and it no longer counts towards the limit
 	wantRows(t, s, brief.ID, 0)
+}
+
+// testKeys replaces a key while the roster is renewed, and expects both changes.
+func testKeys(t *testing.T, s roster.Store) {
+	ctx := t.Context()
+	r := class("keys")
+	want(t, s.SetKeyHash(ctx, r.ID, "new"), roster.ErrNotFound)
+	want(t, s.Create(ctx, r, noLimit), nil)
+	want(t, s.PutRow(ctx, r.ID, roster.Row{ID: "a", Data: []byte("a")}, 1), nil)
+
+	later := r.Expires.Add(time.Hour)
+	renewed := make(chan error, 1)
+	go func() { renewed <- s.Renew(ctx, r.ID, later) }()
+	want(t, s.SetKeyHash(ctx, r.ID, "new"), nil)
+	want(t, <-renewed, nil)
+
+	got, err := s.Get(ctx, r.ID)
+	want(t, err, nil)
+	if got.KeyHash != "new" {
+		t.Errorf("the hash is %q, want the new one", got.KeyHash)
+	}
+	if !got.Expires.Equal(later) {
+		t.Errorf("the roster expires at %v, want %v", got.Expires, later)
+	}
+	wantRows(t, s, r.ID, 1)
+	want(t, s.Delete(ctx, r.ID), nil)
 }
