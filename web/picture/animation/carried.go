@@ -26,7 +26,9 @@ func (f *Frame) carried(c *trace.ClientState) {
 		return
 	}
 	if read := f.conflictingRead(string(c.ID)); read.Key != "" {
-		f.hangBelow(c, read, "plain", 1)
+		if !f.gated || f.causeOfDamage(c).Key == "" { // above a gate, there is room only for the cause
+			f.hangBelow(c, read, "plain", 1)
+		}
 		return
 	}
 	f.carriedByHolder(c)
