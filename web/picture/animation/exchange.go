@@ -1,6 +1,7 @@
 package animation
 
 import (
+	"math"
 	"slices"
 	"strconv"
 
@@ -20,6 +21,7 @@ type exchange struct {
 
 	text string // of the pill, or "" while it has none; see placePills
 	rest point  // where the pill comes to rest
+	at   point  // where it has been drawn
 }
 
 // A call is a request to one machine. Its reply is the request's Counterpart.
@@ -282,16 +284,30 @@ func (f *Frame) pills() {
 			continue
 		}
 
-		at := f.pillPlace(x)
-		at.x = f.inside(at.x, pillWidth(x.text))
+		x.at = f.pillPlace(x)
+		x.at.x = f.inside(x.at.x, pillWidth(x.text))
 		f.part("pill", x.client(), f.who(x.client()).Class)
 		f.withoutReserving(func() {
-			f.moving(at)
+			f.moving(x.at)
 			f.pill("solid", x.text, point{})
 			f.close()
 		})
 		f.End()
 	}
+}
+
+// clearOfPills returns the opacity of a sign at a point. It fades near an exchange's pill, and so seems to
+// pass behind it.
+func (f *Frame) clearOfPills(at point) float64 {
+	const fadeDistance = 10
+	alpha := 1.
+	for _, x := range f.news.exchanges {
+		if x.text != "" {
+			distance := max(math.Abs(at.x-x.at.x)-pillWidth(x.text)/2, math.Abs(at.y-x.at.y)-pillHeight/2)
+			alpha = min(alpha, clamp(distance/fadeDistance))
+		}
+	}
+	return alpha
 }
 
 // pillPlace returns how far the pill of a lone request has come back from its recipient.

@@ -93,6 +93,10 @@ func (f *Frame) position(x *pacing.Flight) point {
 	at := f.route(x).at(u)
 	upper, lower := f.boxes[x.From], f.boxes[x.To]
 	if upper.y == lower.y && !f.isSentinel(x.From) {
+		if at.y < upper.bottom()-1 && x.Purpose != trace.ToReplicate { // it flies straight from one node to the other
+			const inset = 30
+			at.x = max(min(upper.right(), lower.right())+inset, min(at.x, max(upper.x, lower.x)-inset))
+		}
 		return at
 	}
 	if upper.y > lower.y {
@@ -173,12 +177,13 @@ type pose struct {
 	scale, alpha float64
 }
 
-// messages draws the messages, and in front of them the pills of the exchanges.
+// messages draws the pills of the exchanges, and then the messages. The latest message comes last, because
+// a browser restyles the whole picture when a part is inserted before another.
 func (f *Frame) messages() {
+	f.pills()
 	for _, x := range f.flights {
 		f.message(x)
 	}
-	f.pills()
 }
 
 // message draws a message in the air, at a gate, fading into its recipient, or lost.
@@ -197,6 +202,9 @@ func (f *Frame) message(x *pacing.Flight) {
 		p.at = f.swerve(f.extent(x).moved(p.at), f.route(x).at(.5).x)
 	}
 	at, rests := f.avoidLabels(x, p.at)
+	if f.iconOnly(x) {
+		p.alpha *= f.clearOfPills(at)
+	}
 	if f.places != nil {
 		f.places[x.Msg] = at
 	}
@@ -304,10 +312,11 @@ func (f *Frame) avoidLabels(x *pacing.Flight, at point) (_ point, rests bool) {
 	return at, rests
 }
 
-// iconOnly reports whether a message is an icon without words, because it is one of many, or a reply
-// whose words are in the pill of its exchange.
+// iconOnly reports whether a message is an icon without words, because it is one of many, or
+// because its words are in the pill of its exchange.
 func (f *Frame) iconOnly(x *pacing.Flight) bool {
-	if x.IsReply && !x.Slow && !x.Lost && f.inExchange(x) {
+	amongRivals := len(f.news.exchanges) > 1 // their pills would meet
+	if !x.Slow && (amongRivals || (x.IsReply && !x.Lost)) && f.inExchange(x) {
 		return true
 	}
 
@@ -315,8 +324,8 @@ func (f *Frame) iconOnly(x *pacing.Flight) bool {
 	case trace.ToAcquire, trace.ToRelease, trace.ToExtend:
 		return x.Fan || f.voter(x) != nil || len(f.state.Clients) > 4
 	case trace.ToVote: // the requests leave from one point, so only the one in front has words
-		inFront := func(other *pacing.Flight) bool { return other.From == x.From && other.T == x.T && other.Seq > x.Seq }
-		return x.IsReply || slices.ContainsFunc(f.flights, inFront)
+		inFront := f.flights[slices.Index(f.flights, x)+1:]
+		return x.IsReply || slices.ContainsFunc(inFront, func(other *pacing.Flight) bool { return other.From == x.From })
 	}
 	return false
 }

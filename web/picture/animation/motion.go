@@ -22,6 +22,7 @@
 package animation
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -61,7 +62,7 @@ type Frame struct {
 	read     *labels.Reader // chooses the texts for state
 	recent   []pacing.Cue   // the events whose changes are still being animated
 
-	flights  []*pacing.Flight // the messages that have left and are still drawn
+	flights  []*pacing.Flight // the messages that are still drawn, in the order in which they left
 	pending  []pending        // with details, the state's other undelivered messages
 	news     news
 	faults   []faultyLink
@@ -94,6 +95,7 @@ func New(p *draw.Picture, st *trace.State, t trace.Time, o Options) *Frame {
 			f.flights = append(f.flights, x)
 		}
 	}
+	slices.SortStableFunc(f.flights, func(a, b *pacing.Flight) int { return cmp.Compare(a.Start, b.Start) })
 	if o.Detailed || o.Rules != nil {
 		f.places = make(map[string]point)
 	}
