@@ -269,12 +269,20 @@ func (f *Frame) pillText(x *exchange) labels.Text {
 	return labels.Say("motion.exchange", "request", f.text(request), "reply", outcome)
 }
 
-// middleRequest returns the request to the machine in the middle of an exchange's recipients.
+// middleRequest returns the request to the machine that is nearest to the middle of an exchange's recipients.
 func (f *Frame) middleRequest(x *exchange) *pacing.Flight {
-	calls := slices.SortedFunc(slices.Values(x.calls), func(a, b call) int {
-		return int(f.boxes[a.request.To].x - f.boxes[b.request.To].x)
-	})
-	return calls[len(calls)/2].request
+	var middle float64
+	for _, c := range x.calls {
+		middle += f.boxes[c.request.To].x / float64(len(x.calls))
+	}
+
+	nearest := x.request()
+	for _, c := range x.calls {
+		if math.Abs(f.boxes[c.request.To].x-middle) < math.Abs(f.boxes[nearest.To].x-middle)-1 {
+			nearest = c.request
+		}
+	}
+	return nearest
 }
 
 // pills draws the pill of each exchange that has one.
