@@ -1,7 +1,9 @@
 # The story that lockstep demo prints. In English, a row fits 80 columns.
 
 demo.story.title.failover: "Failover Sentinel pada {version} sebenar."
+demo.story.title.failover.simulated: "Failover Sentinel pada Redis simulasi."
 demo.story.title.redlock: "Redlock pada {version} sebenar."
+demo.story.title.redlock.simulated: "Redlock pada Redis simulasi."
 demo.story.stock.one: "Stok tinggal satu unit."
 demo.story.stock: "Stok tinggal {n} unit."
 demo.story.shared: "Dua klien menulis pada {resource} yang sama."

@@ -1,7 +1,9 @@
 # The story that lockstep demo prints. In English, a row fits 80 columns.
 
 demo.story.title.failover: "真实 {version} 上的哨兵故障转移。"
+demo.story.title.failover.simulated: "模拟 Redis 上的哨兵故障转移。"
 demo.story.title.redlock: "真实 {version} 上的红锁（Redlock）。"
+demo.story.title.redlock.simulated: "模拟 Redis 上的红锁（Redlock）。"
 demo.story.stock.one: "库存只剩一件。"
 demo.story.stock: "库存有 {n} 件。"
 demo.story.shared: "两个客户端写入同一个 {resource}。"

@@ -50,7 +50,7 @@ type commands struct {
 	Version kong.VersionFlag `help:"Print the version."`
 
 	Serve serveCommand `kong:"cmd,group='Start here:',set='addr=localhost:8080',set='demos=false',help='Take the course at http://localhost:8080, or host it.'"`
-	Demo  demoCommand  `cmd:"" group:"Start here:" help:"Lose a lock on real Redis. Try: demo failover --web"`
+	Demo  demoCommand  `cmd:"" group:"Start here:" help:"Lose a lock in a live failover. Try: demo failover --web"`
 	Teach teachCommand `kong:"cmd,group='Start here:',set='addr=:8080',set='demos=true',help='Give a talk, with votes on phones.'"`
 	Check checkCommand `cmd:"" group:"Start here:" help:"Find the bugs in your own lock. Try: check PATH"`
 

@@ -1,22 +1,19 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 
 	"lockstep/server/course/demolist"
-	"lockstep/server/live/demo"
-	"lockstep/server/live/realredis"
 	"lockstep/sim/trace"
 )
 
-// demoCommand groups the demos that run real Redis processes.
+// demoCommand groups the demos, which run on the installed Redis or else on a simulated one.
 type demoCommand struct {
 	List     demoListCommand `cmd:"" default:"withargs" hidden:"" help:"List the demos."`
-	Failover failoverCommand `cmd:"" help:"Lose a lock in a real Sentinel failover. Starts redis-server or valkey-server locally."`
-	Redlock  redlockCommand  `cmd:"" help:"Reject a stale write with a fencing token, using Redlock on five local Redis processes."`
+	Failover failoverCommand `cmd:"" help:"Lose a lock in a Sentinel failover. Starts redis-server or valkey-server locally, or simulates Redis if neither is installed."`
+	Redlock  redlockCommand  `cmd:"" help:"Reject a stale write with a fencing token, using Redlock on five local Redis nodes."`
 
-	RedlockCrash redlockCrashCommand `cmd:"" help:"Keep a lock through a crash, using Redlock on five local Redis processes."`
+	RedlockCrash redlockCrashCommand `cmd:"" help:"Keep a lock through a crash, using Redlock on five local Redis nodes."`
 }
 
 type demoListCommand struct {
@@ -33,9 +30,9 @@ func (c *demoListCommand) Run(env *environment) error {
 	}
 
 	for _, d := range []struct{ name, title, summary string }{
-		{"failover", "livepage.title.failover", "demo.failover.summary"},
-		{"redlock", "livepage.title.redlock", "livepage.intro.redlock"},
-		{"redlock-crash", "livepage.title.redlock-crash", "livepage.intro.redlock-crash"},
+		{"failover", "room.demo.name.failover", "demo.failover.summary"},
+		{"redlock", "room.demo.name.redlock", "livepage.intro.redlock"},
+		{"redlock-crash", "room.demo.name.redlock-crash", "livepage.intro.redlock-crash"},
 	} {
 		fmt.Fprintf(env.stdout, "%s\n    %s\n    %s\n", d.name, escape(phrases.Say(d.title)), escape(phrases.Say(d.summary)))
 	}
@@ -70,23 +67,15 @@ func (c *failoverCommand) change() demolist.Change {
 
 // Run runs the failover demo in the terminal or on a page.
 func (c *failoverCommand) Run(env *environment) error {
-	err := c.perform(env)
-	if errors.Is(err, realredis.ErrNotInstalled) {
-		return fmt.Errorf(`%w. To simulate the failover instead, use "lockstep run failover --web"`, err)
-	}
-	return err
-}
-
-func (c *failoverCommand) perform(env *environment) error {
 	run, err := c.prepare(env, "failover")
 	if err != nil {
 		return err
 	}
 
-	config := demo.Config{Library: run.library, Linked: c.Linked, Lease: presenterTTL}
+	run.config.Linked = c.Linked
 	run.change = c.change()
-	if run.change == demolist.Unchanged {
-		run.simulated = &config
-	}
-	return run.perform(config.FailoverLab)
+
+	// A pause invites the presenter to intervene, and the lab does not see every change of a setting.
+	run.compares = run.change == demolist.Unchanged && !run.config.Simulated && !c.Pause
+	return run.perform(run.config.FailoverLab)
 }

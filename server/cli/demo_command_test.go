@@ -15,7 +15,7 @@ import (
 // A listener takes home only the slide.
 func TestADemosSlideHasTheCommandThatRepeatsIt(t *testing.T) {
 	for _, d := range slices.Concat(demolist.All, demolist.Variants) {
-		if !d.NeedsRedis {
+		if !d.Scripted {
 			continue
 		}
 		command := d.Command("ms")

@@ -8,7 +8,7 @@ import (
 
 	"lockstep/server/course/demolist"
 	"lockstep/server/live/demo"
-	"lockstep/sim/scenario"
+	"lockstep/server/live/livepage"
 	"lockstep/sim/trace"
 	"lockstep/web/text/phrase"
 )
@@ -20,21 +20,22 @@ type labFlags struct {
 	Format string `placeholder:"text|json" default:"text" help:"Print the story, or one JSON event per line with the story on stderr."`
 	Lang   string `placeholder:"en|ms|zh" default:"en" help:"Language of the story and the page."`
 
-	webFlags `embed:""`
-	dataFlag `embed:""`
+	simulatedFlag `embed:""`
+	webFlags      `embed:""`
+	dataFlag      `embed:""`
 }
 
-// labRun is how a command shows its lab. A lab is a set of real Redis processes and clients, with
+// labRun is how a command shows its lab. A lab is a set of Redis servers and clients, with
 // steps such as killing the primary. A presenter triggers the steps on a page, or the lab plays them.
 type labRun struct {
 	*labFlags
-	env     *environment
-	say     phrase.Catalog
-	library *scenario.Library
+	env    *environment
+	say    phrase.Catalog
+	config demo.Config
 
-	name      string          // the demo's subcommand, such as redlock
-	change    demolist.Change // the variant to start with
-	simulated *demo.Config    // if set, a run in the terminal must match the simulator's
+	name     string          // the demo's subcommand, such as redlock
+	change   demolist.Change // the variant to start with
+	compares bool            // a run in the terminal must match the simulator's
 }
 
 // labStarter starts a lab that passes each of its events to onEvent.
@@ -59,7 +60,8 @@ func (f *labFlags) prepare(env *environment, name string) (*labRun, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &labRun{labFlags: f, env: env, say: say, library: library, name: name}, nil
+	config := demo.Config{Library: library, Simulated: f.simulates(), Lease: presenterTTL}
+	return &labRun{labFlags: f, env: env, say: say, config: config, name: name}, nil
 }
 
 // perform serves a demo's interactive page until it is interrupted. Without a page, it plays the demo
@@ -80,7 +82,7 @@ func (r *labRun) perform(start labStarter) (err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 
-	out := newDemoOutput(r.env, r.Format, cancel)
+	out := newDemoOutput(r.env, r.Format, r.config.Simulated, cancel)
 	if page != nil {
 		err = r.present(ctx, out, page, start)
 	} else {
@@ -109,9 +111,15 @@ func (r *labRun) present(ctx context.Context, out *demoOutput, page *pageServer,
 	}
 	defer func() { runner.finish().Close() }() // the presenter may have started another lab
 
+	if source.Kind == livepage.Failover {
+		page.options.ClosingSlides = closingSlides(page.course)
+	}
 	links, err := page.open(source)
 	if err != nil {
 		return err
+	}
+	if source.Simulated {
+		out.print(livepage.Title(r.say, source.Kind, source.Simulated), realRedisAdvice(r.say))
 	}
 	out.print(strings.Split(links, "\n")...)
 	<-ctx.Done()

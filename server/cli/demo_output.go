@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"io"
@@ -16,13 +17,30 @@ type demoOutput struct {
 	err     error        // of writing text
 }
 
-func newDemoOutput(env *environment, format string, onError func()) *demoOutput {
+func newDemoOutput(env *environment, format string, simulated bool, onError func()) *demoOutput {
 	if format != "json" {
 		return &demoOutput{text: env.stdout, onError: onError}
 	}
-	events := newEventStream(env.stdout, jsonLines(), onError)
+	lines := jsonLines()
+	if simulated {
+		lines = markSimulated(lines)
+	}
+	events := newEventStream(env.stdout, lines, onError)
 	events.start()
 	return &demoOutput{text: env.stderr, events: events, onError: onError}
+}
+
+// markSimulated adds a member to the JSON of the Start event. Its engine has to stay empty, because
+// that tells a watched session from a simulator's run.
+func markSimulated(write lineWriter) lineWriter {
+	return func(out io.Writer, e *trace.Event) error {
+		if e.Kind != trace.Start {
+			return write(out, e)
+		}
+		members := bytes.TrimSuffix(e.AppendJSON(nil), []byte("}"))
+		_, err := fmt.Fprintf(out, "%s,\"simulated\":true}\n", members)
+		return err
+	}
 }
 
 // event may be called concurrently with print, and never blocks a client.

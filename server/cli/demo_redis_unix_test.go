@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/lessons"
 	"lockstep/server/live/realredis/realtest"
 	"lockstep/server/testing/testenv"
 	"lockstep/sim/trace"
@@ -19,20 +20,10 @@ import (
 
 const enterPrompt = "Press Enter to continue."
 
-// Each demo runs on real Redis. A story may suggest only a command of this table, whose pattern bears
-// out the suggestion's description. Package story has the whole texts.
+// Each demo runs on real Redis. A story may suggest only a command of the table.
 func TestDemoStories(t *testing.T) {
-	stories := map[string]string{
-		"failover":                  `Kill the primary.*A’s lock is gone.*two holders.*sold 2 of 1 +← oversold.*--fencing.*--wait.*redlock-crash`,
-		"failover --fencing":        `sold 1 of 1\n.*A +sells the item, token 1 +rejected: 1 < 2.*No damage`,
-		"failover --wait":           `A→n1 +WAIT.*B→n2 +WAIT.*Nothing is oversold, and nothing is sold`,
-		"failover --linked --brief": `\nn1 +SIGKILL.*\+switch-master n1 n2\n.*B→n2 +SET .*\(nil\).*B was refused`,
-		"redlock-crash":             `n1–n5: OK.*SIGKILL.*n2–n5: \(nil\).*No damage\. B was refused`,
-		"redlock":                   `pauses.*lock:report expires.*A +writes the report, token 1 +rejected: 1 < 2`,
-		"redlock --no-fencing":      `← overwrites B.*lockstep demo redlock  `,
-	}
 	suggestion := regexp.MustCompile(`(?m)^  lockstep demo (.+?)  `)
-	for args, want := range stories {
+	for args, want := range demoStories {
 		t.Run(args, func(t *testing.T) {
 			t.Parallel()
 			p := startLockstep(t, strings.Fields("demo "+args)...)
@@ -44,7 +35,7 @@ func TestDemoStories(t *testing.T) {
 				t.Errorf("the story does not match %s:\n%s", want, got)
 			}
 			for _, m := range suggestion.FindAllStringSubmatch(got, -1) {
-				if stories[m[1]] == "" {
+				if demoStories[m[1]] == "" {
 					t.Errorf("the story suggests %q, which this test does not run", m[1])
 				}
 			}
@@ -78,8 +69,25 @@ func TestDemoPauses(t *testing.T) {
 	}
 }
 
-// Someone writes the key on the new primary while the demo waits.
+// In this author's scenario, B is too early to find the new primary.
 func TestDemoThatDiffersFromTheSimulatorFails(t *testing.T) {
+	t.Parallel()
+	scenario, err := lessons.FS.ReadFile("scenarios/failover.yaml")
+	realtest.Must(t, err)
+	data := t.TempDir()
+	saveFile(t, data, "scenarios/failover.yaml", strings.NewReplacer("start: 3s", "start: 1s", "retries: 3", "retries: 0").Replace(string(scenario)))
+
+	p := startLockstep(t, "demo", "failover", "--data", data)
+	p.readUntil("The simulator produces different steps.")
+	p.readUntil("")
+	p.wantExit(exitFailed)
+	if want := `differ from the simulator's: expected "gave-up B", got `; !strings.Contains(p.stderr.String(), want) {
+		t.Errorf("stderr = %q, want %q", &p.stderr, want)
+	}
+}
+
+// Someone writes the key on the new primary while the demo waits.
+func TestDemoComparesNothingAfterAnIntervention(t *testing.T) {
 	t.Parallel()
 	p := startLockstep(t, "demo", "failover", "--pause")
 	io.WriteString(p.stdin, "\n\n\n")
@@ -88,12 +96,11 @@ func TestDemoThatDiffersFromTheSimulatorFails(t *testing.T) {
 	realtest.Dial(t, "127.0.0.1"+port).Ask("SET lock:stock-7 stranger")
 	p.readUntil("Outside the demo: ")
 	p.stdin.Close()
-	p.readUntil("The simulator produces different steps.")
 	p.readUntil("")
 
-	p.wantExit(exitFailed)
-	if want := `differ from the simulator's: expected "hold B", got "gave-up B"`; !strings.Contains(p.stderr.String(), want) {
-		t.Errorf("stderr = %q, want %q", &p.stderr, want)
+	p.wantExit(exitOK)
+	if got := p.output.String(); strings.Contains(got, "simulator") {
+		t.Errorf("the story compares the run with the simulator's:\n%s", got)
 	}
 }
 

@@ -29,8 +29,9 @@ func (c *redlockCommand) Run(env *environment) error {
 		return err
 	}
 
+	run.config.Lease = ttl
 	return run.perform(func(ctx context.Context, _ demolist.Change, onEvent func(*trace.Event)) (*demo.Lab, error) {
-		return demo.RedlockLab(ctx, run.library, ttl, !c.NoFencing, onEvent)
+		return run.config.RedlockLab(ctx, !c.NoFencing, onEvent)
 	})
 }
 
@@ -63,6 +64,6 @@ func (c *redlockCrashCommand) Run(env *environment) error {
 	}
 
 	return run.perform(func(ctx context.Context, _ demolist.Change, onEvent func(*trace.Event)) (*demo.Lab, error) {
-		return demo.CrashLab(ctx, run.library, presenterTTL, onEvent)
+		return run.config.CrashLab(ctx, onEvent)
 	})
 }

@@ -26,7 +26,7 @@ func (r *labRun) tell(ctx context.Context, out *demoOutput, start labStarter) er
 		return err
 	}
 
-	options := story.Options{Phrases: r.say, Lang: r.Lang, Brief: r.Brief}
+	options := story.Options{Phrases: r.say, Lang: r.Lang, Brief: r.Brief, Advice: realRedisAdvice(r.say), ByFlag: r.Simulated}
 	t := &storyteller{lab: lab, out: out, story: story.New(lab.Source(), options)}
 	if r.Pause {
 		t.enter = keyPresses(r.env.stdin)
@@ -34,7 +34,7 @@ func (r *labRun) tell(ctx context.Context, out *demoOutput, start labStarter) er
 	err = t.play(ctx)
 	lab.Close()
 
-	if err != nil || r.simulated == nil {
+	if err != nil || !r.compares {
 		return err
 	}
 	if err := ctx.Err(); err != nil {
@@ -45,12 +45,12 @@ func (r *labRun) tell(ctx context.Context, out *demoOutput, start labStarter) er
 
 // compare returns an error if the events differ from the simulator's, and then prints a link to its run.
 func (r *labRun) compare(out *demoOutput, events []trace.Event) error {
-	difference, err := r.simulated.Compare(events)
+	difference, err := r.config.Compare(events)
 	if err != nil || difference == "" {
 		return err
 	}
 
-	link := "/" + r.Lang + "/run/" + r.library.ShortLink(r.simulated.Run())
+	link := "/" + r.Lang + "/run/" + r.config.Library.ShortLink(r.config.Run())
 	out.print("")
 	out.print(story.Wrap(r.say.Say("demo.other", "run", link))...)
 	return &outcomeError{"demo " + r.name + ": the steps differ from the simulator's: " + difference}

@@ -49,12 +49,7 @@ func TestServeDemos(t *testing.T) {
 			}
 		}
 	})
-	t.Run("without Redis, only the sandbox starts", func(t *testing.T) {
-		t.Setenv("PATH", t.TempDir())
-		refused(t, 503, host, "do=start&name=failover", "demo-no-redis")
-		if page := s.Expect(t, 200, at+"/drive", host, ""); !strings.Contains(page, "need redis-server") || !strings.Contains(page, "Earlier run · Redlock with a crashed node") {
-			t.Error("the presenter's page does not say that Redis is missing, or has no earlier run")
-		}
+	t.Run("a sandbox ends with its scene", func(t *testing.T) {
 		address := start(t, "sandbox")
 		if !strings.Contains(s.Expect(t, 200, at, "", ""), `data-live="sandbox"`) {
 			t.Error("a viewer's page does not show the sandbox")

@@ -32,7 +32,7 @@ type serveCommand struct {
 	MaxRooms        int           `group:"Rooms, classes and progress:" default:"1000" placeholder:"N" env:"LOCKSTEP_MAX_ROOMS" help:"Limit on open rooms, across all servers. Default: ${default}."`
 	MaxClasses      int           `group:"Rooms, classes and progress:" default:"500" placeholder:"N" env:"LOCKSTEP_MAX_CLASSES" help:"Limit on classes, across all servers; 0 accepts no new ones. Default: ${default}."`
 	MaxSyncProfiles int           `group:"Rooms, classes and progress:" default:"2000" placeholder:"N" env:"LOCKSTEP_MAX_SYNC_PROFILES" help:"Maximum number of learners who can sync their progress; 0 accepts no new ones. Default: ${default}."`
-	Demos           bool          `group:"Rooms, classes and progress:" default:"${demos}" env:"LOCKSTEP_DEMOS" help:"Let a presenter start live demos, using the key or link that the server prints. They run real processes on this machine. Default: ${default}."`
+	Demos           bool          `group:"Rooms, classes and progress:" default:"${demos}" env:"LOCKSTEP_DEMOS" help:"Let a presenter start live demos, using the key or link that the server prints. They open ports and run Redis on this machine. Default: ${default}."`
 
 	redisFlags `embed:"" group:"Several servers:"`
 	tutorFlags `embed:"" group:"AI tutor:"`

@@ -19,7 +19,6 @@ import (
 
 	"lockstep/server/classroom/teachmode"
 	"lockstep/server/connections/errno"
-	"lockstep/server/live/realredis"
 )
 
 const (
@@ -29,13 +28,16 @@ const (
 
 // teachCommand is serve with a laptop's defaults. The commands struct sets those of the flags.
 type teachCommand struct {
-	serveCommand `embed:""`
+	simulatedFlag `embed:""`
+	serveCommand  `embed:""`
 }
 
 // teaching is the part of a running server that only teach has.
 type teaching struct {
 	anyPort  bool // nothing depends on the port, so a busy one can be replaced
 	busyPort int  // the port that was replaced, or 0
+
+	flag simulatedFlag
 
 	*teachmode.Laptop // set by start
 }
@@ -48,13 +50,16 @@ func (*teachCommand) Help() string {
 
 // Run applies the defaults that depend on other flags, and then serves.
 func (c *teachCommand) Run(env *environment, parsed *kong.Context) error {
-	c.teaching = &teaching{anyPort: !isFlagGiven(parsed, "addr") && c.PublicURL == ""}
+	c.teaching = &teaching{anyPort: !isFlagGiven(parsed, "addr") && c.PublicURL == "", flag: c.simulatedFlag}
 	if host, _, err := net.SplitHostPort(c.Addr); err == nil && !slices.Contains(teachHosts, host) {
 		return usagef("--addr: %q: teach must also answer at localhost; leave out the host, and choose the phones' address on the page or with --public-url", c.Addr)
 	}
 
 	if c.Redis != "" && !isFlagGiven(parsed, "demos") {
 		c.Demos = false
+	}
+	if c.Simulated && !c.Demos {
+		return usagef("--simulated is for live demos, which --demos=false and --redis turn off; leave out one of these flags")
 	}
 	return c.serveCommand.Run(env)
 }
@@ -149,11 +154,11 @@ func (t *teaching) announce(out io.Writer, s *services) {
 		say("The address was %s last time, and phones remember their class per address. To keep one address, give a stable name with --public-url.", former)
 	}
 
-	switch _, err := realredis.Program(); {
+	switch {
 	case s.demos == nil:
 		say("Live demos are off.")
-	case err != nil:
-		say("Talks show earlier runs in place of their live demos, because %v.", err)
+	case s.demos.Simulates():
+		announceSimulatedDemos(out)
 	default:
 		say("Live demos are on.")
 	}

@@ -63,7 +63,7 @@ func TestTeach(t *testing.T) {
 	}
 
 	next("Phones cannot join, because --addr")
-	next("Talks show earlier runs")
+	next("Live demos run on simulated Redis. For real Redis, install it")
 	data := strings.TrimSuffix(next("Rooms, classes and synced progress are kept in "), " (new database)")
 	if _, err := os.Stat(filepath.Join(data, "lockstep.db")); err != nil || !strings.HasPrefix(data, home) {
 		t.Errorf("the data is said to be in %s: %v", data, err)

@@ -13,6 +13,7 @@ import (
 
 	"lockstep/server/classroom/teachmode"
 	"lockstep/server/connections/clientaddr"
+	"lockstep/server/course/lesson"
 	"lockstep/server/live/livepage"
 	"lockstep/server/site"
 )
@@ -44,6 +45,7 @@ type pageServer struct {
 	origin   string // the origin that the presenter opens
 	options  livepage.Options
 	services *services
+	course   *lesson.Course
 
 	presenterURL string // set once the room is open
 
@@ -141,6 +143,7 @@ func (p *pageServer) startSite(data dataFlag, log *slog.Logger) error {
 		return err
 	}
 
+	p.course = content.course
 	p.options.Rooms = p.services.rooms
 	p.options.Catalogs = content.phrases
 	p.options.EntryScript = p.services.assets.Path("live-entry.js")

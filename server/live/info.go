@@ -14,7 +14,7 @@ import (
 func serverInfo(ctx context.Context, client *redis.Client) (map[string]string, error) {
 	text, err := client.Do(ctx, "INFO").Text()
 	if err == nil {
-		return parseInfo(text), nil
+		return ParseInfo(text), nil
 	}
 	if !isForbidden(err.Error()) {
 		return nil, err
@@ -27,7 +27,8 @@ func serverInfo(ctx context.Context, client *redis.Client) (map[string]string, e
 	return map[string]string{"redis_mode": hello["mode"], "role": hello["role"]}, nil
 }
 
-func parseInfo(text string) map[string]string {
+// ParseInfo parses the "name:value" lines of a reply to INFO.
+func ParseInfo(text string) map[string]string {
 	info := make(map[string]string)
 	for line := range strings.Lines(text) {
 		if name, value, ok := strings.Cut(strings.TrimSpace(line), ":"); ok {

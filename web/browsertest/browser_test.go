@@ -165,7 +165,8 @@ var browserNames = []string{
 	"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 }
 
-func findBrowser() (string, bool) {
+// findBrowser looks only once, because a test may empty the path for a while.
+var findBrowser = sync.OnceValues(func() (string, bool) {
 	if path := os.Getenv("TEST_BROWSER"); path != "" {
 		return path, true
 	}
@@ -175,7 +176,7 @@ func findBrowser() (string, bool) {
 		}
 	}
 	return "", false
-}
+})
 
 // needBrowser starts the browser. It skips the test if that or the client is missing.
 func needBrowser(t testing.TB) context.Context {

@@ -47,32 +47,40 @@ func (b *tab) pressToResult(key string) {
 	b.t.Fatalf("the demo has no result after %d presses", maxPresses)
 }
 
+// giveFailoverDemo presses one key from the start of the standalone failover demo to its closing slide.
+func (b *tab) giveFailoverDemo(key string) {
+	b.t.Helper()
+	pressOn := func() {
+		b.wait(`document.body.dataset.clicker === "ready"`)
+		b.press(key)
+	}
+	startSequel := func(status string) {
+		pressOn()
+		b.waitForText("#live-status", status)
+		b.wait(`!document.querySelector("#live-conclusion p")`)
+	}
+
+	b.pressToResult(key)
+	b.waitForText("#live-conclusion [data-outcome=broken]", "sold")
+
+	startSequel("WAIT")
+	b.pressToResult(key)
+	b.waitForText("#live-conclusion", "nothing is sold")
+	b.waitForText("#live-conclusion", "WAIT is still not safe")
+
+	startSequel("Fencing")
+	b.pressToResult(key)
+	b.waitForText("#live-conclusion", "reject")
+
+	pressOn()
+	b.waitForText("#live-closing h2", "Which lock do you need?")
+	b.waitInViewport("#live-closing table")
+}
+
 func TestLiveClickerGivesTheWholeFailoverDemo(t *testing.T) {
 	t.Parallel()
-	for name, key := range map[string]string{"space": " ", "right arrow": kb.ArrowRight, "page down": kb.PageDown} {
-		runParallel(t, name, func(t *testing.T) {
-			b := openStandaloneDemo(t, "failover")
-			startSequel := func(status string) {
-				b.wait(`document.body.dataset.clicker === "ready"`)
-				b.press(key)
-				b.waitForText("#live-status", status)
-				b.wait(`!document.querySelector("#live-conclusion p")`)
-			}
-
-			b.pressToResult(key)
-			b.waitForText("#live-conclusion [data-outcome=broken]", "sold")
-
-			startSequel("WAIT")
-			b.pressToResult(key)
-			b.waitForText("#live-conclusion", "nothing is sold")
-
-			startSequel("Fencing")
-			b.pressToResult(key)
-			b.waitForText("#live-conclusion", "reject")
-			if b.exists("#live-sequel") {
-				t.Error("the demo goes on after the run with fencing")
-			}
-		})
+	for name, key := range map[string]string{"space": " ", "right arrow": kb.ArrowRight} { // and Page Down without Redis
+		runParallel(t, name, func(t *testing.T) { openStandaloneDemo(t, "failover").giveFailoverDemo(key) })
 	}
 }
 

@@ -14,6 +14,8 @@ type Demo struct {
 	Name     string    `json:"name,omitempty"` // its name in the presenter's menu
 	Question *Question `json:"question,omitempty"`
 
+	Simulated bool `json:"simulated,omitempty"` // a scripted demo's servers are not real Redis
+
 	// Pinned means that the room was opened for this system, and never shows anything else.
 	Pinned  bool `json:"pinned,omitempty"`
 	Private bool `json:"private,omitempty"` // only the owner is admitted

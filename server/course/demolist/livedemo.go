@@ -15,9 +15,9 @@ const (
 
 // Demo describes a live demo.
 type Demo struct {
-	Name       string
-	NeedsRedis bool   // it starts redis-server
-	Change     Change // of a variant
+	Name     string
+	Scripted bool   // it has steps, a result and an earlier run, unlike the sandbox
+	Change   Change // of a variant
 
 	Prediction string // the ID of its question for the class, or ""; see [Ask]
 	Right      int    // the option that is correct if the presenter follows the script
@@ -25,10 +25,10 @@ type Demo struct {
 
 // All lists the demos in the order of the presenter's menu.
 var All = []Demo{
-	{Name: Failover, NeedsRedis: true, Prediction: "failover", Right: 0},
-	{Name: RedlockCrash, NeedsRedis: true, Prediction: "redlock-crash", Right: 1},
-	{Name: RedlockNoFencing, NeedsRedis: true, Prediction: "redlock", Right: 0},
-	{Name: Redlock, NeedsRedis: true, Prediction: "redlock-fenced", Right: 1},
+	{Name: Failover, Scripted: true, Prediction: "failover", Right: 0},
+	{Name: RedlockCrash, Scripted: true, Prediction: "redlock-crash", Right: 1},
+	{Name: RedlockNoFencing, Scripted: true, Prediction: "redlock", Right: 0},
+	{Name: Redlock, Scripted: true, Prediction: "redlock-fenced", Right: 1},
 	{Name: Sandbox},
 }
 
@@ -42,7 +42,7 @@ func Find(name string) (Demo, bool) {
 	return Demo{}, false
 }
 
-// Command returns the command line that plays a demo on Redis in a terminal.
+// Command returns the command line that plays a scripted demo in a terminal.
 func (d Demo) Command(lang string) string {
 	args := d.Name
 	if d.Change != Unchanged {

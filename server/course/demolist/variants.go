@@ -14,9 +14,9 @@ const (
 
 // Variants lists the variants of the failover demo. They are not in the presenter's menu.
 var Variants = []Demo{
-	{Name: Wait.Name(), NeedsRedis: true, Change: Wait},
-	{Name: Fencing.Name(), NeedsRedis: true, Change: Fencing, Prediction: "failover", Right: 0},
-	{Name: Planned.Name(), NeedsRedis: true, Change: Planned},
+	{Name: Wait.Name(), Scripted: true, Change: Wait},
+	{Name: Fencing.Name(), Scripted: true, Change: Fencing, Prediction: "failover", Right: 0},
+	{Name: Planned.Name(), Scripted: true, Change: Planned},
 }
 
 // Name returns the name of the failover demo with this change.

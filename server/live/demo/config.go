@@ -2,6 +2,8 @@ package demo
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -9,15 +11,18 @@ import (
 	"lockstep/sim/world"
 )
 
-// Config configures the failover demo.
+// Config configures a demo.
 type Config struct {
-	Library *scenario.Library // must contain the failover scenario
+	Library *scenario.Library // must contain the demo's scenario
 
-	// Linked leaves replication working and kills the primary only after the replica has
-	// the key. The second client is then correctly refused.
+	// Simulated runs the servers in a sandbox inside this process, instead of starting the installed Redis.
+	Simulated bool
+
+	// Linked leaves the failover demo's replication working and kills the primary only after the
+	// replica has the key. The second client is then correctly refused.
 	Linked bool
 
-	// Lease is the lock's TTL. If 0, the scenario's TTL is used.
+	// Lease is the lock's TTL. If 0, the failover demo uses its scenario's TTL.
 	Lease trace.Duration
 }
 
@@ -38,7 +43,7 @@ const (
 // sentinelCheckSubjectivelyDown in src/sentinel.c of Redis 7.0).
 const downAfter = "1500ms"
 
-// Run returns the simulated run that corresponds to the demo.
+// Run returns the simulated run that corresponds to the failover demo.
 func (cfg Config) Run() *run.Run {
 	faults := faultsUnreplicated
 	if cfg.Linked {
@@ -50,21 +55,36 @@ func (cfg Config) Run() *run.Run {
 	}}
 }
 
-// Simulated returns the trace of [Config.Run].
-func (cfg Config) Simulated() ([]trace.Event, error) {
+// SimulatorTrace returns the trace of [Config.Run].
+func (cfg Config) SimulatorTrace() ([]trace.Event, error) {
 	engine := world.NewEngine()
 	defer engine.Close()
 	return cfg.Library.Play(engine, cfg.Run(), 0)
 }
 
 // Compare describes the first difference between the [Outline] of a closed failover lab's events and
-// that of [Config.Simulated]. It returns "" if they match.
+// that of [Config.Run]. It returns "" if they match, or if someone has intervened.
 func (cfg Config) Compare(events []trace.Event) (difference string, err error) {
-	simulated, err := cfg.Simulated()
+	if slices.ContainsFunc(events, isIntervention) {
+		return "", nil
+	}
+	simulated, err := cfg.SimulatorTrace()
 	if err != nil {
 		return "", err
 	}
 	return firstDifference(Outline(events), Outline(simulated)), nil
+}
+
+// isIntervention reports whether an event of the unchanged failover demo comes from outside its script.
+// That script pauses nothing and requests no failover, and none of its commands fails.
+func isIntervention(e trace.Event) bool {
+	if e.Who == trace.Operator || e.By == trace.Operator {
+		return true
+	}
+	if e.Kind == trace.Fault {
+		return e.What == trace.WhatPause || e.What == trace.WhatFailover
+	}
+	return strings.HasPrefix(e.Reply, "(error)")
 }
 
 // compile compiles the scenario and checks that it fits the processes that the demo

@@ -1,10 +1,9 @@
-//go:build redis && unix
+//go:build unix
 
 package demo
 
 import (
 	"errors"
-	"strings"
 	"testing"
 
 	"lockstep/server/live/livepage"
@@ -18,11 +17,10 @@ func wantDone(t *testing.T, l *Lab, outcome, reason string) {
 	checkConclusion(t, l, outcome, reason)
 }
 
-func TestLockCanBeBrokenAfterItsRivalWasRefused(t *testing.T) {
-	t.Parallel()
+func testLockCanBeBrokenAfterItsRivalWasRefused(t *testing.T, on servers) {
 	t.Run("redlock", func(t *testing.T) {
 		t.Parallel()
-		l := openCrash(t)
+		l := on.crash(t)
 		follow(t, l, firstStep, "kill-held-node", "rival")
 		wantDone(t, l, trace.VerdictOK, "4 of 5 nodes still have")
 		perform(t, l, "n1", verbRestart)
@@ -42,7 +40,7 @@ func TestLockCanBeBrokenAfterItsRivalWasRefused(t *testing.T) {
 	})
 	t.Run("failover", func(t *testing.T) {
 		t.Parallel()
-		l := openFailover(t)
+		l := on.failover(t)
 		perform(t, l, "n2", verbBlock, verbUnblock)
 		follow(t, l, firstStep, killPrimaryStep, promotionStep)
 		wantDone(t, l, trace.VerdictOK, "B was refused.")
@@ -52,9 +50,8 @@ func TestLockCanBeBrokenAfterItsRivalWasRefused(t *testing.T) {
 	})
 }
 
-func TestOrdinaryWriteHasAConclusion(t *testing.T) {
-	t.Parallel()
-	for name, open := range map[string]func(*testing.T) *Lab{"failover": openFailover, "crash": openCrash, "redlock": openRedlock} {
+func testOrdinaryWriteHasAConclusion(t *testing.T, on servers) {
+	for name, open := range map[string]func(*testing.T) *Lab{"failover": on.failover, "crash": on.crash, "redlock": on.redlock} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			l := open(t)
@@ -70,9 +67,8 @@ func TestOrdinaryWriteHasAConclusion(t *testing.T) {
 	}
 }
 
-func TestLateWriteWithoutARivalIsExplained(t *testing.T) {
-	t.Parallel()
-	l := openRedlock(t)
+func testLateWriteWithoutARivalIsExplained(t *testing.T, on servers) {
+	l := on.redlock(t)
 	follow(t, l, "kill-node", firstStep, "pause", "skip")
 	eventually(t, "the expiry", func() bool { return l.situation().expired })
 	newTerminal(t, l).wantTruePicture()
@@ -83,9 +79,8 @@ func TestLateWriteWithoutARivalIsExplained(t *testing.T) {
 	wantDone(t, l, trace.VerdictOK, reason)
 }
 
-func TestConclusionCountsTheNodesThatHaveResumed(t *testing.T) {
-	t.Parallel()
-	l := openCrash(t)
+func testConclusionCountsTheNodesThatHaveResumed(t *testing.T, on servers) {
+	l := on.crash(t)
 	acquire(t, l, "A")
 	perform(t, l, "n1", verbPause)
 	perform(t, l, "n2", verbPause)
@@ -98,22 +93,8 @@ func TestConclusionCountsTheNodesThatHaveResumed(t *testing.T) {
 	wantDone(t, l, trace.VerdictOK, "5 of 5 nodes still had A’s key")
 }
 
-func TestConclusionNamesACommandOnceAmongOtherFaults(t *testing.T) {
-	t.Parallel()
-	x := newTerminal(t, openCrash(t))
-	acquire(t, x.lab, "A")
-	x.run("n1", "DEL KEY")
-	x.wantTruePicture()
-	perform(t, x.lab, "n2", verbKill, verbRestart)
-	perform(t, x.lab, "n3", verbKill, verbRestart)
-	if got := x.wantFinish("DEL removed the key from n1"); strings.Count(got, "removed") != 1 {
-		t.Errorf("the conclusion is %q", got)
-	}
-}
-
-func TestRepeatedStepIsUnavailable(t *testing.T) {
-	t.Parallel()
-	l := openCrash(t)
+func testRepeatedStepIsUnavailable(t *testing.T, on servers) {
+	l := on.crash(t)
 	perform(t, l, "n1", verbKill)
 	if err := l.do(livepage.Control{Verb: verbKill, Target: "n1"}); !errors.Is(err, livepage.ErrUnavailable) {
 		t.Errorf("got %v", err)

@@ -1,4 +1,4 @@
-//go:build redis && unix
+//go:build unix
 
 package demo
 
@@ -13,27 +13,12 @@ import (
 	"lockstep/server/course/demolist"
 	"lockstep/server/live/livepage"
 	"lockstep/server/live/realredis/realtest"
-	"lockstep/sim/scenario"
 	"lockstep/sim/testing/golden"
 	"lockstep/sim/trace"
 )
 
-func openVariant(change demolist.Change) func(*testing.T) *Lab {
-	return func(t *testing.T) *Lab {
-		return openLab(t, func(library *scenario.Library) (*Lab, error) {
-			return Config{Library: library, Lease: 10 * trace.Minute}.FailoverLab(t.Context(), change, func(*trace.Event) {})
-		})
-	}
-}
-
-func openUnfencedRedlock(t *testing.T) *Lab {
-	return openLab(t, func(library *scenario.Library) (*Lab, error) {
-		return RedlockLab(t.Context(), library, 10*trace.Minute, false, func(*trace.Event) {})
-	})
-}
-
-// accidents matches what differs between two runs: tokens, process IDs, ports, and the sentinel that spoke first.
-var accidents = regexp.MustCompile(`[0-9a-f]{4}…|\b\d{4,}\b|pid \d+|^s\d`)
+// accidents matches what differs between two runs: tokens, ports, how a node was killed, and the sentinel that spoke first.
+var accidents = regexp.MustCompile(`[0-9a-f]{4}…|\b\d{4,}\b|SIGKILL → pid \d+|killed \(simulated\)|^s\d`)
 
 // outline returns a run's deciding lines and its result. Sentinel announces the new primary in its own
 // time, so that line comes last.
@@ -59,25 +44,24 @@ func awaitAnnouncement(t *testing.T, l *Lab) {
 }
 
 // Each demo is played as a presenter would, and must end as its stored run does. make earlier-runs stores them.
-func TestEarlierRuns(t *testing.T) {
-	t.Parallel()
+func testEarlierRuns(t *testing.T, on servers) {
 	cases := map[string]struct {
 		open            func(*testing.T) *Lab
 		outcome, reason string
 		log             []string
 		then            func(*testing.T, *Lab)
 	}{
-		demolist.Failover: {openFailover, trace.VerdictBroken, "An item is sold twice.Replication was blocked on purpose. n2 took over",
-			[]string{"A→n1 SET", "n1 SIGKILL", "n2 GET lock:stock-7 (nil)", "B→n2 SET"}, nil},
-		demolist.Wait.Name(): {openVariant(demolist.Wait), trace.VerdictOK,
-			"nothing is sold.WAIT returned 0 to A, because replication was blocked. After n1 crashed, WAIT returned 0 to B, because n2 had no replica.",
-			[]string{"A→n1 WAIT 1 1000 (integer) 0", "A→n1 EVAL", "n1 SIGKILL", "B→n2 WAIT 1 1000 (integer) 0", "B→n2 EVAL"}, nil},
-		demolist.Fencing.Name(): {openVariant(demolist.Fencing), trace.VerdictGuarded, "fencing rejected", []string{"A→n1 SET", "B→n2 SET"}, wantRecovery},
-		demolist.Planned.Name(): {openSplitBrain, trace.VerdictBroken, plannedConclusion, plannedLog, nil},
-		demolist.RedlockCrash: {openCrash, trace.VerdictOK, "4 of 5 nodes still have",
-			[]string{"A→n1–n5 SET", "n1–n5: OK", "n1 SIGKILL → pid", "B→n1–n5 SET", "n1: no reply; n2–n5: (nil)"}, nil},
-		demolist.Redlock:          {openRedlock, trace.VerdictGuarded, "fencing rejected", []string{"A→n1–n5 SET", `"pexpire"`, "B→n1–n5 SET"}, nil},
-		demolist.RedlockNoFencing: {openUnfencedRedlock, trace.VerdictBroken, "expired", []string{"A→n1–n5 SET", `"pexpire"`, "B→n1–n5 SET"}, nil},
+		demolist.Failover: {on.failover, trace.VerdictBroken, "An item is sold twice.Replication was blocked on purpose. n2 took over",
+			[]string{"A→n1 SET", on.killed("n1"), "n2 GET lock:stock-7 (nil)", "B→n2 SET"}, nil},
+		demolist.Wait.Name(): {on.variant(demolist.Wait), trace.VerdictOK,
+			"nothing is sold.WAIT returned 0 to A, because replication was blocked. After n1 crashed, WAIT returned 0 to B, because n2 had no replica. WAIT is still not safe",
+			[]string{"A→n1 WAIT 1 1000 (integer) 0", "A→n1 EVAL", on.killed("n1"), "B→n2 WAIT 1 1000 (integer) 0", "B→n2 EVAL"}, nil},
+		demolist.Fencing.Name(): {on.variant(demolist.Fencing), trace.VerdictGuarded, "fencing rejected", []string{"A→n1 SET", "B→n2 SET"}, wantRecovery},
+		demolist.Planned.Name(): {on.splitBrain, trace.VerdictBroken, plannedConclusion, plannedLog, nil},
+		demolist.RedlockCrash: {on.crash, trace.VerdictOK, "4 of 5 nodes still have",
+			[]string{"A→n1–n5 SET", "n1–n5: OK", on.killed("n1"), "B→n1–n5 SET", "n1: no reply; n2–n5: (nil)"}, nil},
+		demolist.Redlock:          {on.redlock, trace.VerdictGuarded, "fencing rejected", []string{"A→n1–n5 SET", `"pexpire"`, "B→n1–n5 SET"}, nil},
+		demolist.RedlockNoFencing: {on.unfencedRedlock, trace.VerdictBroken, "expired", []string{"A→n1–n5 SET", `"pexpire"`, "B→n1–n5 SET"}, nil},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -102,7 +86,7 @@ func TestEarlierRuns(t *testing.T) {
 			if t.Failed() {
 				return
 			}
-			if golden.Updating() {
+			if golden.Updating() && !on.simulated {
 				realtest.Must(t, os.WriteFile("../livepage/"+livepage.EarlierRunFile(name), fresh.Encode(), 0o644))
 				return
 			}

@@ -1,4 +1,4 @@
-//go:build redis && unix
+//go:build unix
 
 package demo
 
@@ -11,7 +11,6 @@ import (
 
 	"lockstep/server/course/demolist"
 	"lockstep/server/live/realredis/realtest"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 )
 
@@ -24,12 +23,13 @@ type comparedRun struct {
 }
 
 // playAndCompare plays the failover demo, and calls before ahead of each step.
-func playAndCompare(t *testing.T, linked bool, before func(l *Lab, step string)) comparedRun {
+func playAndCompare(t *testing.T, on servers, linked bool, before func(l *Lab, step string)) comparedRun {
 	t.Helper()
 	var r comparedRun
-	cfg := Config{Linked: linked, Lease: 10 * trace.Minute}
-	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
-		cfg.Library = library
+	var opened Config
+	l := on.open(t, func(cfg Config) (*Lab, error) {
+		cfg.Linked = linked
+		opened = cfg
 		return cfg.FailoverLab(t.Context(), demolist.Unchanged, func(e *trace.Event) { r.events = append(r.events, *e) })
 	})
 	realtest.Must(t, l.Play(func(step string) { before(l, step) }))
@@ -37,16 +37,15 @@ func playAndCompare(t *testing.T, linked bool, before func(l *Lab, step string))
 	r.outline = strings.Join(Outline(r.events), "\n")
 
 	var err error
-	r.difference, err = cfg.Compare(r.events)
+	r.difference, err = opened.Compare(r.events)
 	realtest.Must(t, err)
 	return r
 }
 
-// On real processes, the lock is lost with the same holders and event order as in the
+// The lock is lost with the same holders and event order as in the
 // simulator.
-func TestFailover(t *testing.T) {
-	t.Parallel()
-	r := playAndCompare(t, false, func(*Lab, string) {})
+func testFailover(t *testing.T, on servers) {
+	r := playAndCompare(t, on, false, func(*Lab, string) {})
 	if r.difference != "" {
 		t.Errorf("differs from the simulator: %s; outline:\n%s", r.difference, r.outline)
 	}
@@ -82,10 +81,9 @@ func checkVotes(t *testing.T, events []trace.Event) {
 	}
 }
 
-// The control for TestFailover: without blocked replication, the lock survives.
-func TestFailoverWithReplication(t *testing.T) {
-	t.Parallel()
-	r := playAndCompare(t, true, func(*Lab, string) {})
+// The control for testFailover: without blocked replication, the lock survives.
+func testFailoverWithReplication(t *testing.T, on servers) {
+	r := playAndCompare(t, on, true, func(*Lab, string) {})
 	if r.difference != "" {
 		t.Errorf("differs from the simulator: %s; outline:\n%s", r.difference, r.outline)
 	}
@@ -97,28 +95,15 @@ func TestFailoverWithReplication(t *testing.T) {
 	}
 }
 
-// Another owner has the key on the new primary, so B is refused.
-func TestCompareNamesTheFirstDifference(t *testing.T) {
-	t.Parallel()
-	r := playAndCompare(t, false, func(l *Lab, step string) {
-		if step == promotionStep {
-			realtest.Must(t, outside(t, l, "n2", "SET", l.key, "stranger"))
-		}
-	})
-	if want := `expected "hold B", got "gave-up B"`; r.difference != want {
-		t.Errorf("the difference is %q, want %q", r.difference, want)
-	}
-}
-
-// openLab checks that the processes stop.
-func TestPlayEndsWithItsContext(t *testing.T) {
+// [servers.open] checks that the servers stop.
+func testPlayEndsWithItsContext(t *testing.T, on servers) {
 	for _, last := range []string{firstStep, killPrimaryStep, promotionStep} {
 		t.Run(last, func(t *testing.T) {
 			t.Parallel()
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()
-			l := openLab(t, func(library *scenario.Library) (*Lab, error) {
-				return Config{Library: library}.FailoverLab(ctx, demolist.Unchanged, func(*trace.Event) {})
+			l := on.open(t, func(cfg Config) (*Lab, error) {
+				return cfg.FailoverLab(ctx, demolist.Unchanged, func(*trace.Event) {})
 			})
 
 			err := l.Play(func(step string) {
@@ -130,5 +115,20 @@ func TestPlayEndsWithItsContext(t *testing.T) {
 				t.Errorf("got %v, want %v", err, context.Canceled)
 			}
 		})
+	}
+}
+
+// Another owner has the key on the new primary, so B is refused, unlike in the simulator.
+func testCompareIgnoresAnIntervention(t *testing.T, on servers) {
+	r := playAndCompare(t, on, false, func(l *Lab, step string) {
+		if step == promotionStep {
+			realtest.Must(t, outside(t, l, "n2", "SET", l.key, "stranger"))
+		}
+	})
+	if !strings.Contains(r.outline, "gave-up B") {
+		t.Errorf("B should not acquire the lock:\n%s", r.outline)
+	}
+	if r.difference != "" {
+		t.Errorf("the run was compared: %s", r.difference)
 	}
 }

@@ -1,4 +1,4 @@
-//go:build redis && unix
+//go:build unix
 
 package demo
 
@@ -15,11 +15,10 @@ import (
 
 // An order names each client twice: it first acquires the lock and reads, and then writes. The first
 // client loses its lock right after its read.
-func TestFencingProtectsTheDataInEveryOrder(t *testing.T) {
-	t.Parallel()
+func testFencingProtectsTheDataInEveryOrder(t *testing.T, on servers) {
 	demos := map[string]func(t *testing.T, first string) *Lab{
 		"failover": func(t *testing.T, first string) *Lab {
-			l := openVariant(demolist.Fencing)(t)
+			l := on.variant(demolist.Fencing)(t)
 			perform(t, l, firstReplica, verbBlock)
 			acquire(t, l, first)
 			perform(t, l, firstPrimary, verbKill)
@@ -27,7 +26,7 @@ func TestFencingProtectsTheDataInEveryOrder(t *testing.T) {
 			return l
 		},
 		"redlock": func(t *testing.T, first string) *Lab {
-			l := openRedlock(t)
+			l := on.redlock(t)
 			perform(t, l, first, verbAcquire, verbPauseWrite)
 			eventually(t, "the pause", l.can(verbResume, first))
 			perform(t, l, "", verbSkip)

@@ -5,18 +5,17 @@ import (
 
 	"lockstep/server/live/livepage"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 )
 
 // CrashLab starts five independent servers. In its steps, a node is killed while A holds the
 // lock, and the others still refuse B. It passes every event to onEvent.
-func CrashLab(ctx context.Context, library *scenario.Library, ttl trace.Duration, onEvent func(*trace.Event)) (*Lab, error) {
-	l := newLab(ctx, livepage.RedlockCrash)
+func (cfg Config) CrashLab(ctx context.Context, onEvent func(*trace.Event)) (*Lab, error) {
+	l := cfg.newLab(ctx, livepage.RedlockCrash)
 	l.guide = crashGuide
 	l.prediction = survivesCrash
-	return l.startRedlock(library, onEvent, []run.Param{
-		{Name: "lock.ttl", Value: ttl.String()},
+	return l.startRedlock(cfg.Library, onEvent, []run.Param{
+		{Name: "lock.ttl", Value: cfg.Lease.String()},
 		{Name: "lock.retries", Value: "0"},
 		{Name: "resources", Value: "{stock-7: {kind: stock, initial: 1}}"},
 		{Name: "clients", Value: "[{id: A, work: {on: stock-7, takes: 1s}}, {id: B, work: {on: stock-7, takes: 1s}}]"},

@@ -1,8 +1,11 @@
 package demo_test
 
 import (
+	"flag"
 	"fmt"
 	"os"
+	"runtime"
+	"strconv"
 	"testing"
 
 	"lockstep/lessons"
@@ -10,8 +13,11 @@ import (
 	"lockstep/sim/scenario"
 )
 
-// TestMain fails if a test leaves files in the temporary directory.
+// TestMain fails if a test leaves files in the temporary directory. It runs more tests in parallel than
+// there are CPUs, because they mostly wait for sentinels.
 func TestMain(m *testing.M) {
+	flag.Set("test.parallel", strconv.Itoa(2*runtime.GOMAXPROCS(0))) // the command line is parsed later, and overrides it
+
 	dir, err := os.MkdirTemp("", "demo")
 	if err != nil {
 		panic(err)

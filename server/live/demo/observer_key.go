@@ -66,7 +66,7 @@ func (l *Lab) recordOriginal(primary *labServer) (caughtUp bool) {
 	if l.awaitsReply(primary.id) && !l.isPaused(primary.id) {
 		return false
 	}
-	if primary.process.Load().Err() == nil {
+	if primary.machine.exitError() == nil {
 		l.refresh(primary)
 	}
 	return true

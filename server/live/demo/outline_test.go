@@ -2,6 +2,7 @@ package demo_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/server/live/demo"
@@ -11,7 +12,7 @@ import (
 // The outline changes with the significant events of a trace, and only with those.
 func TestOutline(t *testing.T) {
 	t.Parallel()
-	events, err := newConfig(t).Simulated()
+	events, err := newConfig(t).SimulatorTrace()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,5 +76,35 @@ func TestOutlineIgnoresWhenACopyWasNoticed(t *testing.T) {
 	}
 	if got := demo.Outline([]trace.Event{read, crash, copied}); slices.Equal(got, want) {
 		t.Errorf("a copy after the crash has the same outline, %q", got)
+	}
+}
+
+func TestCompareNamesTheFirstDifferenceUnlessSomeoneIntervened(t *testing.T) {
+	t.Parallel()
+	config := newConfig(t)
+	events, err := config.SimulatorTrace()
+	if err != nil {
+		t.Fatal(err)
+	}
+	withoutSecondHolder := slices.DeleteFunc(events, func(e trace.Event) bool { return e.Kind == trace.Hold && e.Who == "B" })
+
+	for name, c := range map[string]struct {
+		added   trace.Event
+		differs bool
+	}{
+		"no intervention":      {trace.Event{Kind: trace.Deliver}, true},
+		"a kill":               {trace.Event{Kind: trace.Fault, What: trace.WhatCrash, Who: "n2", By: trace.Operator}, false},
+		"a write":              {trace.Event{Kind: trace.Exec, Who: trace.Operator}, false},
+		"a pause":              {trace.Event{Kind: trace.Fault, What: trace.WhatPause, Who: "n1"}, false},
+		"a requested failover": {trace.Event{Kind: trace.Fault, What: trace.WhatFailover, Who: "s1"}, false},
+		"a refused command":    {trace.Event{Kind: trace.Exec, Who: "B", Reply: "(error) NOREPLICAS"}, false},
+	} {
+		difference, err := config.Compare(append(slices.Clone(withoutSecondHolder), c.added))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if differs := strings.HasPrefix(difference, `expected "hold B", got`); differs != c.differs {
+			t.Errorf("%s: the difference is %q, want one: %t", name, difference, c.differs)
+		}
 	}
 }

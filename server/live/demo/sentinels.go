@@ -49,8 +49,8 @@ type watchedSentinel struct {
 // watchSentinels subscribes to the sentinels until close is called.
 func watchSentinels(ctx context.Context, l *Lab, d *deployment) (*sentinelWatcher, error) {
 	w := &sentinelWatcher{lab: l, publishers: make(map[string][]trace.NodeID)}
-	for i, p := range d.sentinels {
-		s := &watchedSentinel{conn: d.dial(p), watcher: w, name: trace.NodeID("s" + strconv.Itoa(i+1)), addr: p.Addr()}
+	for i, m := range d.sentinels {
+		s := &watchedSentinel{conn: d.dial(m), watcher: w, name: trace.NodeID("s" + strconv.Itoa(i+1)), addr: m.addr()}
 		id := redis.NewStringCmd(ctx, "SENTINEL", "MYID")
 		if err := s.sentinel.Process(ctx, id); err != nil {
 			return nil, fmt.Errorf("get the ID of sentinel %s: %w", s.name, err)

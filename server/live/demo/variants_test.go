@@ -1,4 +1,4 @@
-//go:build redis && unix
+//go:build unix
 
 package demo
 
@@ -35,10 +35,11 @@ func explanation(l *Lab) (lines []string) {
 
 // openSplitBrain returns a planned failover after its first step. The window closes when s1 learns of
 // the promotion from INFO. So that a busy machine cannot miss it, s1 sends PING instead until A has the lock.
-func openSplitBrain(t *testing.T) *Lab {
-	l := openVariant(demolist.Planned)(t)
+// A simulated sentinel cannot rename a command.
+func (on servers) splitBrain(t *testing.T) *Lab {
+	l := on.variant(demolist.Planned)(t)
 	renameInfo := func(to string) {
-		if !golden.Updating() { // a stored run shows the real window
+		if !on.simulated && !golden.Updating() { // a stored run shows the real window
 			realtest.Must(t, outside(t, l, "s1", "SENTINEL", "SET", masterName, "rename-command", "INFO", to))
 		}
 	}
@@ -50,8 +51,8 @@ func openSplitBrain(t *testing.T) *Lab {
 }
 
 // While the presenter talks, the sentinels make n1 a replica, and it discards A's key.
-func TestPlannedFailoverWaitsForThePresenter(t *testing.T) {
-	l := openSplitBrain(t)
+func testPlannedFailoverWaitsForThePresenter(t *testing.T, on servers) {
+	l := on.splitBrain(t)
 	var steps []string
 	played := make(chan error, 1)
 	go func() { // so that the minute passes while this test awaits its turn
@@ -76,9 +77,8 @@ func TestPlannedFailoverWaitsForThePresenter(t *testing.T) {
 	}
 }
 
-func TestPlannedFailoverThatMissesItsWindowSaysSo(t *testing.T) {
-	t.Parallel()
-	l := openVariant(demolist.Planned)(t)
+func testPlannedFailoverThatMissesItsWindowSaysSo(t *testing.T, on servers) {
+	l := on.variant(demolist.Planned)(t)
 	eventually(t, "the failover to start", func() bool { return outside(t, l, "s1", "SENTINEL", "FAILOVER", masterName) == nil })
 	eventually(t, "the sentinels to name n2", l.pair.switched)
 	acquire(t, l, "A")
@@ -97,9 +97,8 @@ func wantRequestedFailover(t *testing.T, l *Lab) {
 	}
 }
 
-func TestConclusionOmitsACrashThatCausedNothing(t *testing.T) {
-	t.Parallel()
-	x := newTerminal(t, openFailover(t))
+func testConclusionOmitsACrashThatCausedNothing(t *testing.T, on servers) {
+	x := newTerminal(t, on.failover(t))
 	perform(t, x.lab, "n2", verbBlock)
 	acquire(t, x.lab, "A")
 	perform(t, x.lab, "n2", verbKill, verbRestart)
@@ -113,17 +112,15 @@ func TestConclusionOmitsACrashThatCausedNothing(t *testing.T) {
 	}
 }
 
-func TestWaitConfirmsAKeyThatIsReplicated(t *testing.T) {
-	t.Parallel()
-	l := openVariant(demolist.Wait)(t)
+func testWaitConfirmsAKeyThatIsReplicated(t *testing.T, on servers) {
+	l := on.variant(demolist.Wait)(t)
 	perform(t, l, "n2", verbBlock, verbUnblock)
 	wantConclusion(t, l, trace.VerdictOK, "B was refused.")
-	wantLog(t, l, "A→n1 WAIT 1 1000 (integer) 1", "n1 SIGKILL", "B→n2 SET", "(nil)")
+	wantLog(t, l, "A→n1 WAIT 1 1000 (integer) 1", on.killed("n1"), "B→n2 SET", "(nil)")
 }
 
-func TestGuideKeepsReplicationOnOnceRestored(t *testing.T) {
-	t.Parallel()
-	l := openFailover(t)
+func testGuideKeepsReplicationOnOnceRestored(t *testing.T, on servers) {
+	l := on.failover(t)
 	perform(t, l, "n2", verbBlock, verbUnblock)
 	follow(t, l, firstStep, killPrimaryStep)
 	wantConclusion(t, l, trace.VerdictOK, "B was refused.")

@@ -24,6 +24,8 @@ type Conclusion struct {
 	// Answer says what the session's faults did. If it has no class, it repeats the verdict's headline and first cause.
 	Answer wire.Explanation
 
+	HasLimit bool // the answer ends with what the demo's remedy does not prevent, and so needs more room
+
 	outside string // the part of the answer that lists changes from outside
 }
 
@@ -158,6 +160,7 @@ func (s *Source) impasse(say phrase.Catalog) impasseText {
 func (s *Source) conclude(say phrase.Catalog, outcome string, impasse impasseText) *Conclusion {
 	c := s.Feed.Conclude(say, outcome)
 	if impasse.reason == "" || outcome == "" {
+		c.addLimitOfWait(say, s.Change)
 		return c
 	}
 

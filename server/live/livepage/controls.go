@@ -46,6 +46,8 @@ type guide struct {
 	Others  []button // the controls that belong to no machine, unless Next has them
 	Again   button
 
+	Closing button // leads to the closing slide
+
 	Question string         // introduces WhatIf
 	WhatIf   []whatIfButton // takes the place of Text
 }
@@ -251,6 +253,9 @@ func (r *roomSession) serveCommand(c call) error {
 	}
 
 	switch {
+	case cmd.Control != nil && (*cmd.Control == showClosing || *cmd.Control == hideClosing):
+		r.showsClosing.Store(*cmd.Control == showClosing)
+		return nil
 	case cmd.Control != nil && source.Do != nil:
 		return source.Do(*cmd.Control)
 	case cmd.Action != nil && source.Inject != nil:

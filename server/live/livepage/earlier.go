@@ -40,7 +40,7 @@ type EarlierRun struct {
 
 // Record returns the run of a source whose script has finished.
 func (s *Source) Record() *EarlierRun {
-	r := &EarlierRun{Version: s.Version, Outcome: s.Outcome()}
+	r := &EarlierRun{Version: s.Version, Outcome: s.Outcome(), demo: demolist.Demo{Change: s.Change}}
 
 	s.Feed.mu.Lock()
 	defer s.Feed.mu.Unlock()
@@ -63,7 +63,7 @@ func (r *EarlierRun) Encode() []byte {
 // EarlierRunFile returns the path of a demo's stored run, relative to this package.
 func EarlierRunFile(demo string) string { return "earlier/" + demo + ".jsonl" }
 
-// LoadEarlierRun returns the stored run of a demo that needs Redis.
+// LoadEarlierRun returns the stored run of a scripted demo.
 func LoadEarlierRun(demo string) (*EarlierRun, error) {
 	text, err := earlierRuns.ReadFile(EarlierRunFile(demo))
 	if err != nil {
@@ -118,14 +118,16 @@ func (r *EarlierRun) replay(say phrase.Catalog) (*trace.State, []logLine) {
 func (r *EarlierRun) DecidingLines(say phrase.Catalog) (lines []string) {
 	_, log := r.replay(say)
 	for _, l := range log {
-		lines = append(lines, strings.TrimSpace(l.Who()+" "+l.Text()+" "+l.Reply))
+		lines = append(lines, strings.TrimSpace(l.Who()+" "+l.Text+" "+l.Reply))
 	}
 	return lines
 }
 
 // Conclude explains the run's outcome.
 func (r *EarlierRun) Conclude(say phrase.Catalog) *Conclusion {
-	return Conclude(say, r.events, r.Outcome)
+	c := Conclude(say, r.events, r.Outcome)
+	c.addLimitOfWait(say, r.demo.Change)
+	return c
 }
 
 // earlierSlide is the data of the template "earlier".

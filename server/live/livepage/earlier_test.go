@@ -16,7 +16,7 @@ func TestEveryDemoOnRedisHasAnEarlierRun(t *testing.T) {
 	}
 	for _, demo := range slices.Concat(demolist.All, demolist.Variants) {
 		run, err := LoadEarlierRun(demo.Name)
-		if (err == nil) != demo.NeedsRedis {
+		if (err == nil) != demo.Scripted {
 			t.Errorf("%s: %v", demo.Name, err)
 		}
 		if err != nil {

@@ -25,7 +25,7 @@ var handshake = []string{"hello", "auth", "client", "command", "info", "select",
 // Feed holds the events of a session in a form that can be rewound. It is safe for
 // concurrent use.
 type Feed struct {
-	// Real means that the events come from real servers. The feed then keeps a log of their words,
+	// Real means that the events come from watching servers, as in [Kind.IsReal]. The feed then keeps a log of their words,
 	// and adds an Expire event when a key's TTL has elapsed. Set it before the first event.
 	Real bool
 

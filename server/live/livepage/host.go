@@ -21,8 +21,8 @@ var ErrBusy = errors.New("livepage: another demo is running")
 
 // Launcher starts the systems that a [Host] shows.
 type Launcher interface {
-	// Available reports whether the programs that a demo needs are installed.
-	Available(demolist.Demo) bool
+	// Simulates reports whether a scripted demo would run on simulated servers.
+	Simulates() bool
 
 	// Launch starts a demo. stop ends its processes and waits for them.
 	Launch(context.Context, *scenario.Library, demolist.Demo) (source Source, stop func(), err error)

@@ -27,7 +27,7 @@ type fakeLauncher struct {
 	err     error
 }
 
-func (*fakeLauncher) Available(demolist.Demo) bool { return true }
+func (*fakeLauncher) Simulates() bool { return false }
 
 func (l *fakeLauncher) Launch(context.Context, *scenario.Library, demolist.Demo) (Source, func(), error) {
 	if l.err != nil {

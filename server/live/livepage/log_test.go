@@ -22,7 +22,7 @@ func (p *testPage) use(source Source) {
 	p.showSource()
 }
 
-func TestViewersSeeOnlyThePortsOfStartedProcesses(t *testing.T) {
+func TestViewersSeeOnlyThePortsOfADemo(t *testing.T) {
 	p, source := newTestPage(t, "http://room.test"), realSource(Live)
 	p.use(source)
 	if frame := p.expect(http.StatusOK, p.code, "GET frame", ""); strings.Contains(frame, "7001") || strings.Contains(frame, "node-address") {
@@ -31,7 +31,7 @@ func TestViewersSeeOnlyThePortsOfStartedProcesses(t *testing.T) {
 	if menu := p.expect(http.StatusOK, p.token, "GET menu?of=node:n1", ""); strings.Contains(menu, "data-command") || strings.Contains(menu, "7001") {
 		t.Errorf("the menu of the user's server is %s", menu)
 	}
-	source.PID = func(string) int { return 42 }
+	source.Kind = Failover
 	p.use(source)
 	if parts := p.viewerFrame().Parts; !strings.Contains(parts["servers"], "n1 :7001") || parts["version"] != "Redis &lt;7&gt;" {
 		t.Errorf("a demo shows %s and %s", parts["version"], parts["servers"])

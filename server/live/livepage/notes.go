@@ -61,8 +61,9 @@ func (s *Source) notes(say phrase.Catalog, state *trace.State, step string) note
 }
 
 // remedyCommands returns the commands of the demo's remedy, or nil once one of their nodes has crashed or been replaced.
+// A simulated node has none of those settings.
 func (s *Source) remedyCommands(state *trace.State) (commands []string) {
-	if s.Change != demolist.Unchanged {
+	if s.Change != demolist.Unchanged || s.Simulated {
 		return nil
 	}
 
@@ -101,7 +102,7 @@ func (s *Source) note(say phrase.Catalog, name string) string {
 	}
 
 	key := scopes[i] + "." + name
-	text := say.Say(notePrefix + key)
+	text := SayOfDemo(say, s.Simulated, notePrefix+key)
 	for _, q := range quotations {
 		if strings.HasPrefix(q.key, key+".") && q.lines.MatchString(s.logText(say)) {
 			text = verdict.Join(say, text, say.Say(notePrefix+q.key))
@@ -114,7 +115,7 @@ func (s *Source) note(say phrase.Catalog, name string) string {
 func (s *Source) logText(say phrase.Catalog) string {
 	var text strings.Builder
 	for _, e := range s.Feed.Entries(math.MaxInt, panelEntries) {
-		fmt.Fprintln(&text, e.Who(), e.Text(), e.ReplyText(say))
+		fmt.Fprintln(&text, e.Who(), e.Text(say), e.ReplyText(say))
 	}
 	return text.String()
 }

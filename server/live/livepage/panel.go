@@ -65,7 +65,7 @@ func (r *roomSession) sendPanels(at *playhead, v *view) {
 func (r *roomSession) panel(at *playhead, v *view, lang string, owner bool) *panel {
 	say := r.catalogs[lang]
 	p := &panel{
-		Parts:    map[string]string{"machines": "", "findings": "", "conclusion": "", "verdict": ""},
+		Parts:    map[string]string{"machines": "", "findings": "", "conclusion": "", "verdict": "", "closing": ""},
 		Mode:     r.mode(at),
 		Full:     v.full,
 		Predicts: r.prediction() != nil,
@@ -76,7 +76,7 @@ func (r *roomSession) panel(at *playhead, v *view, lang string, owner bool) *pan
 		p.Mode = modeEnded
 	}
 	if r.source().Kind == Failover {
-		p.render("intro", say.Say("livepage.intro."+r.source().Change.Name()))
+		p.render("intro", SayOfDemo(say, r.source().Simulated, "livepage.intro."+r.source().Change.Name()))
 	}
 
 	concluded := false
@@ -94,9 +94,9 @@ func (r *roomSession) panel(at *playhead, v *view, lang string, owner bool) *pan
 		}
 	}
 
-	r.renderGuide(p, say, v.state, owner, concluded)
+	r.renderGuide(p, lang, v.state, owner, concluded)
 	if at.feed.Real {
-		p.render("version", r.source().Version)
+		p.render("version", r.source().software(say))
 		p.render("servers", r.source().shownServers(owner))
 		p.render("log", logLines(say, at.feed.Entries(v.state.Seq, panelEntries), v.state))
 	} else if p.Mode == modeLive {
@@ -107,7 +107,8 @@ func (r *roomSession) panel(at *playhead, v *view, lang string, owner bool) *pan
 }
 
 // renderGuide adds what can be done next, and for the owner the speaker notes of the current step.
-func (r *roomSession) renderGuide(p *panel, say phrase.Catalog, state *trace.State, owner, concluded bool) {
+func (r *roomSession) renderGuide(p *panel, lang string, state *trace.State, owner, concluded bool) {
+	say := r.catalogs[lang]
 	var g guide
 	if p.Mode == modeLive {
 		g = r.guide(say, state, owner)
@@ -119,11 +120,13 @@ func (r *roomSession) renderGuide(p *panel, say phrase.Catalog, state *trace.Sta
 		if isOver && g.Next.Label == "" && g.Retry.Label == "" {
 			g.Question = say.Say("demo.what-if")
 			g.WhatIf = r.whatIfButtons(say)
+			r.offerClosing(p, &g, lang)
 		}
 	}
 	if r.restarting.Load() {
 		g = guide{Step: StepBusy, Text: say.Say("room.demo.starting")}
 		p.Parts["conclusion"] = "" // or the clicker would leave the demo
+		p.Parts["closing"] = ""
 	}
 	p.render("guide", g)
 
@@ -187,6 +190,7 @@ func (r *roomSession) serveFrame(c call) error {
 		"status":    p.Status,
 		"full":      p.Full,
 		"outdated":  p.Outdated,
+		"simulated": r.source().Simulated,
 		"presenter": isOwner,
 		"clock":     fmt.Sprintf("%d:%02d", seconds/60, seconds%60),
 		"first":     v.First,

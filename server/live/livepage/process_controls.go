@@ -119,7 +119,12 @@ func (s *Source) processMenu(say phrase.Catalog, th taptarget.Thing) []menuItem 
 		return []menuItem{{Label: say.Say("livepage.no-controls")}}
 	}
 	for _, server := range s.Servers {
-		if server.ID == th.Name && s.PID != nil {
+		if server.ID != th.Name {
+			continue
+		}
+		if s.Simulated {
+			item.Label = server.Addr + " · " + s.software(say)
+		} else if s.PID != nil {
 			item.Label = server.Addr + " · pid " + strconv.Itoa(s.PID(server.ID))
 		}
 	}
@@ -136,6 +141,7 @@ func (r *roomSession) replaceSource(start func() (Source, error)) error {
 	if err != nil {
 		return err
 	}
+	r.showsClosing.Store(false)
 	r.current.Store(&source)
 	r.showSource()
 	return nil

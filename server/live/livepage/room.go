@@ -25,6 +25,8 @@ type Options struct {
 	Catalogs    map[string]phrase.Catalog
 	Lang        string // the presenter's language, and the default for viewers
 
+	ClosingSlides map[string]ClosingSlide // by language; may be empty
+
 	// RoomOrigin is where viewers reach the room, such as http://192.168.1.5:8080.
 	// If it is empty, only the presenter is admitted.
 	RoomOrigin string
@@ -54,7 +56,7 @@ func Open(ctx context.Context, source Source, o Options) (*Room, error) {
 
 	r := &Room{
 		ServeMux:    http.NewServeMux(),
-		roomSession: &roomSession{rooms: o.Rooms, code: opened.Code(), catalogs: o.Catalogs},
+		roomSession: &roomSession{rooms: o.Rooms, code: opened.Code(), catalogs: o.Catalogs, closingSlides: o.ClosingSlides},
 		options:     o,
 		key:         key,
 	}

@@ -35,6 +35,9 @@ type roomSession struct {
 	firstChange demolist.Change // of the source that the room started with
 	standalone  bool            // the room was opened for the source, and has no talk
 
+	closingSlides map[string]ClosingSlide // by language; only a standalone room has any
+	showsClosing  atomic.Bool
+
 	stream   *roomserver.Stream
 	playhead atomic.Pointer[playhead]
 	asked    string // the ID of the prediction that the room can ask, or ""
@@ -53,6 +56,7 @@ func (r *roomSession) start(ctx context.Context, source Source, demo room.Demo, 
 	r.firstChange = source.Change
 	r.standalone = demo.Pinned
 	demo.Kind = string(source.Kind)
+	demo.Simulated = source.Simulated
 	if source.Prediction != nil && !poll.Off {
 		r.asked = source.Prediction.ID
 		demo.Question = r.question(r.asked, poll.Saved)

@@ -3,6 +3,7 @@ package livepage
 import (
 	"slices"
 
+	"lockstep/server/course/demolist"
 	"lockstep/sim/analysis/livereading"
 	"lockstep/sim/trace"
 	"lockstep/web/text/phrase"
@@ -42,6 +43,15 @@ func explainUnconfirmed(say phrase.Catalog, events []*trace.Event) (headline, re
 		reason = verdict.Join(say, reason, sentences[who])
 	}
 	return say.Say("demo.unconfirmed.headline"), reason
+}
+
+// addLimitOfWait keeps a run in which WAIT has protected the stock from suggesting that it always does.
+// The demo has only one replica, so it cannot show the scenario failover-wait. c may be nil.
+func (c *Conclusion) addLimitOfWait(say phrase.Catalog, change demolist.Change) {
+	if c != nil && change == demolist.Wait && c.Outcome != trace.VerdictBroken {
+		c.Answer.Reason = verdict.Join(say, c.Answer.Reason, say.Say("demo.wait-limit"))
+		c.HasLimit = true
+	}
 }
 
 // describeFailedWait says why no replica acknowledged a WAIT, given the state before it.

@@ -8,7 +8,6 @@ import (
 	"net"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,17 +24,7 @@ const (
 )
 
 // ErrNotInstalled is returned if neither redis-server nor valkey-server is on the PATH.
-var ErrNotInstalled = errors.New("neither redis-server nor valkey-server is installed; " + installAdvice(runtime.GOOS))
-
-func installAdvice(system string) string {
-	switch system {
-	case "windows":
-		return "Redis does not support Windows, so run Lockstep and Redis in WSL, or use lockstep sandbox, which needs no Redis"
-	case "darwin":
-		return `install either one, for example with "brew install redis"`
-	}
-	return `install either one with your package manager, for example with "apt-get install redis-server" on Debian or Ubuntu`
-}
+var ErrNotInstalled = errors.New("neither redis-server nor valkey-server is installed")
 
 // Program returns the path of redis-server, or else of valkey-server.
 func Program() (string, error) {

@@ -37,6 +37,9 @@ type Entry struct {
 	Servers  []string      // the servers that it concerns
 	Words    []string
 	Replies  []Reply
+
+	// Phrase is the key of the words for what was done to a simulated server, which gets no signal.
+	Phrase string `json:",omitempty"`
 }
 
 // Rank says how long a full log keeps an entry on display, and how large it is on a projector.

@@ -36,7 +36,7 @@ func TestFanOutIsOneEntryThatGrowsWithItsReplies(t *testing.T) {
 	} {
 		var lines []string
 		for _, e := range l.Until(position, 8) {
-			lines = append(lines, e.Who()+" "+e.Text()+" "+e.ReplyText(phrase.Catalog{"livepage.no-reply": "none"}))
+			lines = append(lines, e.Who()+" "+e.Text(nil)+" "+e.ReplyText(phrase.Catalog{"livepage.no-reply": "none"}))
 		}
 		if got := strings.Join(lines, "|"); got != want {
 			t.Errorf("at %d: got %q, want %q", position, got, want)
@@ -50,7 +50,7 @@ func TestTextOnlyShortens(t *testing.T) {
 		`EVAL …"get"…"del"… 1 k`:               {"EVAL", `if redis.call("get", KEYS[1]) then redis.call("del", KEYS[1]) end`, "1", "k"},
 		"GET " + strings.Repeat("锁", 31) + "…": {"GET", strings.Repeat("锁", 99)},
 	} {
-		if got := (Entry{Words: words}).Text(); got != want {
+		if got := (Entry{Words: words}).Text(nil); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -32,7 +32,11 @@ func (e Entry) Who() string {
 }
 
 // Text returns the entry's words. An ellipsis marks what it leaves out.
-func (e Entry) Text() string {
+func (e Entry) Text(say phrase.Catalog) string {
+	if e.Phrase != "" {
+		return say.Say(e.Phrase)
+	}
+
 	words := make([]string, len(e.Words))
 	for i, word := range e.Words {
 		if i == 1 && resp.Is(e.Words, "EVAL") {

@@ -12,7 +12,7 @@ import (
 
 // addEntry adds the row of a log entry, unless the story does without it.
 func (p *plot) addEntry(e redislog.Entry) {
-	r := row{who: e.Who(), action: e.Text(), result: e.ReplyText(p.say)}
+	r := row{who: e.Who(), action: e.Text(p.say), result: e.ReplyText(p.say)}
 	switch e.Kind {
 	case redislog.Command:
 		p.addCommand(e, r)
@@ -45,7 +45,7 @@ func (p *plot) addCommand(e redislog.Entry, r row) {
 	case e.Purpose != trace.ToRelease:
 		t.step.add(r)
 	case e.Releases():
-		r.action = redislog.Entry{Words: e.Words[:2]}.Text() // the script, without its arguments
+		r.action = redislog.Entry{Words: e.Words[:2]}.Text(p.say) // the script, without its arguments
 		r.mark = p.say.Say("demo.story.mark.released")
 		t.step.add(r)
 	}

@@ -34,12 +34,12 @@ func failover(change demolist.Change, linked bool) opener {
 
 func redlock(fencing bool) opener {
 	return func(t *testing.T) (*demo.Lab, error) {
-		return demo.RedlockLab(t.Context(), coursetest.Library(t), 5*trace.Second, fencing, ignore)
+		return demo.Config{Library: coursetest.Library(t), Lease: 5 * trace.Second}.RedlockLab(t.Context(), fencing, ignore)
 	}
 }
 
 func crash(t *testing.T) (*demo.Lab, error) {
-	return demo.CrashLab(t.Context(), coursetest.Library(t), 10*trace.Minute, ignore)
+	return demo.Config{Library: coursetest.Library(t), Lease: 10 * trace.Minute}.CrashLab(t.Context(), ignore)
 }
 
 // A disturbance is what a presenter does in another terminal.
@@ -117,6 +117,7 @@ func capture(source livepage.Source) *session {
 	events, log := source.Feed.History()
 	return &session{
 		Kind:    source.Kind,
+		Change:  source.Change,
 		Version: source.Version,
 		Servers: source.Servers,
 		Outcome: source.Outcome(),

@@ -34,6 +34,9 @@ func (s *Story) remedyLines(remedies []remedy) (lines []string) {
 	column := 0
 	for _, r := range remedies {
 		command := "  lockstep demo " + r.args
+		if s.ByFlag {
+			command += " --simulated"
+		}
 		if s.Lang != "en" {
 			command += " --lang " + s.Lang
 		}

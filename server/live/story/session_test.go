@@ -6,6 +6,7 @@ import (
 	"os"
 	"testing"
 
+	"lockstep/server/course/demolist"
 	"lockstep/server/live/livepage"
 	"lockstep/server/live/redislog"
 	"lockstep/sim/trace"
@@ -15,6 +16,7 @@ import (
 // A session is a demo that ran on real Redis. Its file has these fields on the first line, and then its events.
 type session struct {
 	Kind    livepage.Kind
+	Change  demolist.Change `json:",omitempty"`
 	Version string
 	Servers []livepage.Server
 	Outcome string
@@ -55,6 +57,7 @@ func (s *session) source() livepage.Source {
 	return livepage.Source{
 		Feed:    feed,
 		Kind:    s.Kind,
+		Change:  s.Change,
 		Version: s.Version,
 		Servers: s.Servers,
 		Outcome: func() string { return s.Outcome },

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -39,34 +38,28 @@ func (r *roomView) ProjectsStandaloneDemo() bool {
 	return r.Owner && r.IsProjector() && r.IsPinnedToDemo() && livepage.Kind(r.Live.Kind).IsDemo()
 }
 
+// LiveIntro says what the room's live system is, until the first step.
+func (d *roomData) LiveIntro() string {
+	live := d.Room.Live
+	return livepage.SayOfDemo(d.Phrases, live.Simulated, "livepage.intro."+live.Kind)
+}
+
+// LiveNotesLead returns the sentence before a talk's notes on the running demo, or "" for a sandbox. Those
+// notes also serve its earlier run, so they cannot say which servers the class sees.
+func (d *roomData) LiveNotesLead() string {
+	live := d.Room.Live
+	if !livepage.Kind(live.Kind).IsDemo() {
+		return ""
+	}
+	return livepage.SayOfDemo(d.Phrases, live.Simulated, "demo.lead.live")
+}
+
 // demoMenu is the presenter's list of live demos.
 type demoMenu struct {
-	Items    []demoItem
-	NeedsKey bool
-	ByTicket bool // the key cannot be typed
-	NoRedis  bool
-}
-
-// canStart reports whether the server has what a demo needs. m may be nil.
-func (m *demoMenu) canStart(demo demolist.Demo) bool {
-	return m != nil && !(demo.NeedsRedis && m.NoRedis)
-}
-
-// NoRedisPhrase returns the key of the phrase that explains NoRedis.
-func (*demoMenu) NoRedisPhrase() string { return noRedisPhrase() }
-
-func noRedisPhrase() string { return "room.refused." + string(noRedisRefusal()) }
-
-func noRedisRefusal() room.Refusal {
-	if runtime.GOOS == "windows" {
-		return "demo-windows"
-	}
-	return "demo-no-redis"
-}
-
-type demoItem struct {
-	Name      string
-	Available bool
+	Names     []string
+	NeedsKey  bool
+	ByTicket  bool // the key cannot be typed
+	Simulated bool // the scripted demos would run on simulated servers
 }
 
 func (d *roomDemos) register(mux *http.ServeMux) {
@@ -80,15 +73,7 @@ func (d *roomDemos) register(mux *http.ServeMux) {
 
 // menu returns the demos for a page of the room's owner.
 func (d *roomDemos) menu(v *roomRequest) *demoMenu {
-	m := &demoMenu{NeedsKey: !d.hasKey(v.r), ByTicket: d.laptop != nil, NoRedis: d.lacksRedis()}
-	for _, demo := range demolist.All {
-		m.Items = append(m.Items, demoItem{demo.Name, m.canStart(demo)})
-	}
-	return m
-}
-
-func (d *roomDemos) lacksRedis() bool {
-	return slices.ContainsFunc(demolist.All, func(demo demolist.Demo) bool { return !d.host.Available(demo) })
+	return &demoMenu{Names: demolist.Names(), NeedsKey: !d.hasKey(v.r), ByTicket: d.laptop != nil, Simulated: d.host.Simulates()}
 }
 
 func (d *roomDemos) hasKey(r *http.Request) bool {
@@ -187,8 +172,6 @@ func (d *roomDemos) start(v *roomRequest) (int, room.Refusal) {
 		return http.StatusForbidden, d.keyRefusal()
 	case !ok:
 		return http.StatusBadRequest, room.Unknown
-	case !d.host.Available(demo):
-		return http.StatusServiceUnavailable, noRedisRefusal()
 	}
 
 	poll := livepage.Poll{Off: d.turnsPollOff(v, demo), Saved: d.savedAnswer(v, demo)}

@@ -10,15 +10,15 @@ import (
 	"lockstep/web/text/phrase"
 )
 
-// placeDemos gives the live demos their rows in a lesson's outline. menu says which demos the page can
-// start, and is nil if it can start none.
+// placeDemos gives the live demos their rows in a lesson's outline. menu is nil if the page cannot
+// start any.
 //
 //	the demo is       it can start        it cannot start
-//	the lesson's own  shown by default    shown by default if it needs Redis, and otherwise as below
+//	the lesson's own  shown by default    shown by default if it is scripted, and otherwise as below
 //	any other         an optional row     an optional row if the room has chosen it, and otherwise none
 //
-// The row of a demo on Redis is also a screen that shows an earlier run, because a demo can fail to start,
-// and a room can outlive its server's Redis. The audience needs that screen, so every page calls this
+// The row of a scripted demo is also a screen that shows an earlier run, because a demo can fail to start,
+// and a room can outlive its server's --demos. The audience needs that screen, so every page calls this
 // without a menu. The owner's pages then call it again with theirs, which updates the rows that exist.
 func (c *roomContent) placeDemos(req *roomRequest, rows []roomSlide, menu *demoMenu) []roomSlide {
 	l, ok := c.course.Lesson(req.lang, req.lesson())
@@ -26,6 +26,7 @@ func (c *roomContent) placeDemos(req *roomRequest, rows []roomSlide, menu *demoM
 		return rows
 	}
 	say := c.phrases[req.lang]
+	canStart := menu != nil
 	isOwn := func(name string) bool { return slices.Contains(l.LiveDemos, name) }
 	others := slices.DeleteFunc(demolist.Names(), isOwn)
 
@@ -33,8 +34,7 @@ func (c *roomContent) placeDemos(req *roomRequest, rows []roomSlide, menu *demoM
 		demo, _ := demolist.Find(name)
 		key := deck.DemoPrefix + name
 
-		canStart := menu.canStart(demo)
-		shownByDefault := isOwn(name) && (canStart || demo.NeedsRedis)
+		shownByDefault := isOwn(name) && (canStart || demo.Scripted)
 		isChosen := req.outlines[l.Slug][key]
 		if !canStart && !shownByDefault && !isChosen {
 			continue
@@ -48,7 +48,10 @@ func (c *roomContent) placeDemos(req *roomRequest, rows []roomSlide, menu *demoM
 		row.Title = say.Say("room.demo.name." + name)
 		row.Optional = !shownByDefault
 		row.Unavailable = !canStart
-		if demo.NeedsRedis && row.Earlier == "" {
+		if canStart && menu.Simulated && demo.Scripted {
+			row.SimulatedHeading = say.Say("demo.simulated.heading", "demo", row.Title)
+		}
+		if demo.Scripted && row.Earlier == "" {
 			row.Name = key
 			row.Earlier = c.earlierRun(req.lang, name)
 		}

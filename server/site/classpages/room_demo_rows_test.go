@@ -16,7 +16,7 @@ func TestATickedDemoIsAStepEvenIfItCannotRun(t *testing.T) {
 		want string
 	}{
 		"without --demos": {nil, "failover:slide sandbox:demo"},
-		"without Redis":   {&demoMenu{NoRedis: true}, "failover:slide sandbox:demo"},
+		"without Redis":   {&demoMenu{Simulated: true}, "failover:demo redlock-crash:demo redlock-no-fencing:demo redlock:demo sandbox:demo"},
 		"with Redis":      {&demoMenu{}, "failover:demo redlock-crash:demo redlock-no-fencing:demo redlock:demo sandbox:demo"},
 	} {
 		var got []string

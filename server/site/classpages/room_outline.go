@@ -143,6 +143,9 @@ func (s roomSlide) Tag() string {
 	if s.showsEarlierRun() {
 		return "room.slide.earlier"
 	}
+	if s.SimulatedHeading != "" {
+		return "room.slide.demo.simulated"
+	}
 
 	switch s.Kind {
 	case predictionRow, quizRow:

@@ -41,6 +41,10 @@ type roomSlide struct {
 	Earlier     template.HTML // a stored run of it, which makes the row a screen of text too
 	Optional    bool          // the presenter has to add it to the talk
 	Unavailable bool          // the page cannot start it
+
+	// SimulatedHeading is set if the demo would start on simulated servers. The author's heading then
+	// suits only the earlier run, because it may promise real Redis.
+	SimulatedHeading string
 }
 
 // IsText reports whether the row is a screen that covers the scene.
@@ -67,6 +71,9 @@ func (s roomSlide) ScreenTitle() string {
 	}
 	return s.Heading
 }
+
+// LiveHeading returns the heading of a demo that is about to start.
+func (s roomSlide) LiveHeading() string { return cmp.Or(s.SimulatedHeading, s.ScreenTitle()) }
 
 // Excerpt returns the start of a screen's text, which tells it from others under the same heading.
 func (s roomSlide) Excerpt() string {

@@ -161,8 +161,8 @@ func (r *roomView) DemoLock() string {
 	return "demo-key"
 }
 
-// OnRealRedis reports whether the room's live system runs on real servers, unlike a sandbox.
-func (r *roomView) OnRealRedis() bool { return livepage.Kind(r.Live.Kind).IsReal() }
+// HasRedisLog reports whether the room's live system is a demo or a live session, unlike a sandbox.
+func (r *roomView) HasRedisLog() bool { return livepage.Kind(r.Live.Kind).IsReal() }
 
 // PlaysRecording reports whether the room's live system is a recording, which has no present to return to.
 func (r *roomView) PlaysRecording() bool { return livepage.Kind(r.Live.Kind).IsRecorded() }
@@ -216,9 +216,9 @@ func (r *roomView) LiveDemoSlides() []roomSlide {
 	return rows
 }
 
-// OffersSimulatedShop reports whether the shop stands in for the demos on real Redis.
+// OffersSimulatedShop reports whether the shop stands in for the live demos.
 func (r *roomView) OffersSimulatedShop() bool {
-	return r.HasShop && (r.Demos == nil || r.Demos.NoRedis)
+	return r.HasShop && r.Demos == nil
 }
 
 // ProposedLesson returns the slug that the menu of topics starts with.

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"lockstep/server/classroom/room"
+	"lockstep/server/live/livepage"
 	"lockstep/server/site"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -218,7 +219,7 @@ func (b *roomViewBuilder) adaptToRoom(req *roomRequest, page *roomData) {
 
 // showDemo makes a room's page show a running system and its prediction in place of the scene.
 func showDemo(page *roomData, demo *room.Demo) {
-	title := page.Say("livepage.title." + demo.Kind)
+	title := livepage.Title(page.Phrases, livepage.Kind(demo.Kind), demo.Simulated)
 	page.Stage.Title = title
 	page.Title = title + " · Lockstep"
 	page.Description = ""

@@ -56,16 +56,17 @@ func (v *teachView) IsSelected(class *classes.Managed) bool { return string(clas
 func (v *teachView) ClassesHaveMoved() bool { return v.Network.Former != "" && len(v.Classes) > 0 }
 
 // CanStartDemos reports whether this browser can start live demos.
-func (v *teachView) CanStartDemos() bool { return v.Demos == demosOnPhrase }
-
-// OffersSimulatedDemo reports whether the server cannot run live demos, whatever key a browser has.
-func (v *teachView) OffersSimulatedDemo() bool {
-	return v.Demos == demosOffPhrase || v.Demos == noRedisPhrase()
+func (v *teachView) CanStartDemos() bool {
+	return v.Demos == demosOnPhrase || v.Demos == demosSimulatedPhrase
 }
 
+// OffersSimulatedDemo reports whether the server cannot run live demos, whatever key a browser has.
+func (v *teachView) OffersSimulatedDemo() bool { return v.Demos == demosOffPhrase }
+
 const (
-	demosOnPhrase  = "site.teach.demos.on"
-	demosOffPhrase = "site.teach.demos.off"
+	demosOnPhrase        = "site.teach.demos.on"
+	demosSimulatedPhrase = "site.teach.demos.on.simulated"
+	demosOffPhrase       = "site.teach.demos.off"
 )
 
 type talkCard struct {
@@ -169,10 +170,10 @@ func (p *teachPage) demoStatus(r *http.Request) string {
 		return "site.teach.no-ticket"
 	case p.demos == nil:
 		return demosOffPhrase
-	case p.demos.lacksRedis():
-		return noRedisPhrase()
 	case !p.demos.hasKey(r):
 		return "site.teach.demos.key"
+	case p.demos.host.Simulates():
+		return demosSimulatedPhrase
 	}
 	return demosOnPhrase
 }

@@ -27,7 +27,7 @@ import (
 // countingLauncher counts the demos that it is allowed to start, and starts none.
 type countingLauncher struct{ launches int }
 
-func (*countingLauncher) Available(demolist.Demo) bool { return true }
+func (*countingLauncher) Simulates() bool { return false }
 
 func (l *countingLauncher) Launch(context.Context, *scenario.Library, demolist.Demo) (livepage.Source, func(), error) {
 	l.launches++
@@ -144,7 +144,7 @@ func TestTeachWithoutDemosLeadsToAFailover(t *testing.T) {
 	for _, lang := range []string{"en", "ms", "zh"} {
 		_, notice, _ := strings.Cut(readBody(t, s.do("GET", "/"+lang+"/teach", nil)), `id="teach-demos"`)
 		notice, _, _ = strings.Cut(notice, "</p>")
-		for _, want := range []string{"lockstep teach", "redis-server", lang + `/play/try-sentinel"`} {
+		for _, want := range []string{"lockstep teach", lang + `/play/try-sentinel"`} {
 			if !strings.Contains(notice, want) {
 				t.Errorf("%s is missing from %s", want, notice)
 			}

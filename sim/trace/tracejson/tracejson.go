@@ -42,6 +42,9 @@ func Event(line []byte) (trace.Event, error) {
 	if e.Kind == trace.End {
 		delete(members, "answer") // lockstep run adds it, and it is not part of the trace
 	}
+	if e.Kind == trace.Start {
+		delete(members, "simulated") // likewise from lockstep demo
+	}
 	if name := e.Missing(func(name string) bool { return members[name] != nil }); name != "" {
 		return trace.Event{}, fmt.Errorf("%w: an event of kind %s needs %q", ErrEvent, kind, name)
 	}

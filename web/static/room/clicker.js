@@ -6,6 +6,7 @@ import { play } from "./ballot-presenter.js";
 import {
   inDemo,
   isDemoStarting,
+  markSkipped,
   markTried,
   shownDemo,
   startOfferedDemo,
@@ -58,7 +59,7 @@ function runDemo(command) {
   if (command.demo === "stop") return stopDemo();
   const demo = steps()[command.step];
   if (command.demo === "start") return startDemo(demo);
-  markTried(idOf(demo.row));
+  markSkipped(idOf(demo.row));
   return true;
 }
 

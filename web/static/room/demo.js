@@ -83,8 +83,40 @@ async function submitKey(key) {
 /** @param {string} row the ID of a demo's row in the outline */
 export const markTried = (row) => share(`tried.${row}`, "yes");
 
+/**
+ * Records that a press has passed over a demo, or shown its earlier run. If only the host's permission
+ * was missing, the demo gets another turn once this browser has it.
+ * @param {string} row
+ */
+export const markSkipped = (row) => share(`tried.${row}`, missingPermission ? "locked" : "yes");
+
 /** @param {string} row */
-export const wasTried = (row) => recall(`tried.${row}`) !== "";
+export function wasTried(row) {
+  const tried = recall(`tried.${row}`);
+  return tried === "locked" ? missingPermission !== "" : tried !== "";
+}
+
+/**
+ * "Go to a slide" reaches a demo by way of the slide before it. Until the demo starts, this browser's
+ * pages show its heading in place of that slide.
+ * @param {HTMLElement} demo
+ * @param {HTMLElement} slideBefore
+ */
+export function announceJump(demo, slideBefore) {
+  share("jump", JSON.stringify({ over: idOf(slideBefore), heading: demo.dataset.liveHeading }));
+}
+
+export const endJump = () => share("jump", "");
+
+/**
+ * Returns the heading of the demo that is starting behind a slide, or "".
+ * @param {HTMLElement | undefined} slide
+ * @returns {string}
+ */
+export function headingOver(slide) {
+  const { over, heading } = JSON.parse(recall("jump") || "{}");
+  return slide && idOf(slide) === over ? heading : "";
+}
 
 /** Returns the row of the demo that a press could not start without the host's permission. */
 export const refusedDemo = () => recall("refused-demo");
@@ -119,8 +151,12 @@ async function start(name) {
 
   // The room can announce the demo before the reply arrives, and the reload then aborts the request.
   const refusal = reply === "gone" && isReloading() ? "" : reply;
-  if (refusal) show(startingNotice, false);
-  else reload();
+  if (refusal) {
+    show(startingNotice, false);
+    endJump();
+  } else {
+    reload();
+  }
 
   if (isAboutPermission(refusal)) missingPermission = refusal;
   report(refusal);
@@ -206,6 +242,7 @@ onAction("demo-start", startFromPanel);
 if (served.demoLock !== undefined) watchPermission();
 explainLostDemo();
 onChange(() => {
+  if (inDemo && !recall("pending-demo")) endJump();
   drawMenu();
   followRoom();
 });

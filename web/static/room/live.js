@@ -71,6 +71,7 @@ export function liveState() {
     catchesUp: nextCatchesUp(),
     next: livePart("next")?.textContent ?? "",
     sequel: livePart("sequel")?.dataset.title,
+    closing: Boolean(livePart("closing-back")),
     concluded: hasConcluded(),
     justConcluded: verdictGuard.isGuarding(performance.now()),
     prediction: latest.predicts && asksPrediction() ? stateOf(stage).prediction : undefined,

@@ -106,8 +106,10 @@ export interface Live {
   catchesUp?: boolean;
   /** The label of its own next step. */
   next: string;
-  /** The title of the variant that follows a standalone demo's result. */
+  /** The title of the variant or the closing slide that follows a standalone demo's result. */
   sequel?: string;
+  /** The closing slide covers it. */
+  closing?: boolean;
   concluded?: boolean;
   /** Its verdict has just arrived by itself. */
   justConcluded?: boolean;
@@ -134,7 +136,7 @@ export type Command =
   | { side: 1 | -1 }
   | { demo: "start" | "skip"; step: number }
   | { demo: "stop" }
-  | { live: "next" | "sequel" | "skip" | "back" | "forward" | "return" }
+  | { live: "next" | "sequel" | "closing-back" | "skip" | "back" | "forward" | "return" }
   | { leave: "run" | "talk" };
 
 export interface Press {

@@ -440,7 +440,7 @@ function previous(talk) {
 /** @type {(live: Live, poll: Room["poll"]) => Command[]} */
 function previousInDemo(live, poll) {
   /** @type {Command[]} */
-  const rewind = [{ live: "back" }];
+  const rewind = [{ live: live.closing ? "closing-back" : "back" }];
   if (!poll) return rewind;
   return undoPoll(poll, poll.predict && live.stepped ? rewind : []);
 }

@@ -3,6 +3,7 @@ import { all, find, setText } from "../../lib/dom.js";
 import { stateOf, watchState } from "../../lib/figure.js";
 import { showsRoomRun } from "./ballot-state.js";
 import { offersAnotherVote, presses, upcoming } from "./clicker.js";
+import { headingOver } from "./demo.js";
 import { button, onAction, part, show, stage } from "./dom.js";
 import { inRounds } from "./guide.js";
 import { isPressing } from "./moves.js";
@@ -71,11 +72,13 @@ function roundNotesKey() {
 
 /** @param {HTMLElement | undefined} slide */
 function drawNotes(slide) {
-  const showsStage = !slide?.dataset.name; // a slide with a name covers the stage
-  const keys = [slide?.dataset.key];
+  const startsDemo = headingOver(slide) !== "";
+  const showsStage = !slide?.dataset.name && !startsDemo; // a slide with a name covers the stage
+  const keys = startsDemo ? [] : [slide?.dataset.key];
   if (showsStage && inRounds()) keys.push(roundNotesKey());
 
   for (const notes of all(".slide-notes")) show(notes, keys.includes(notes.dataset.key));
+  show(find(".prompter .notes"), !startsDemo);
   show(find(".prompter .notes ol"), showsStage); // the figure's captions
 
   if (String(keys) !== drawnKeys) find(".prompter-notes")?.scrollTo(0, 0);

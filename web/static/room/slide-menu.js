@@ -1,6 +1,6 @@
 // "Go to a slide": a menu of the talk's ticked slides and demos, and of the choices in the rounds.
 import { run } from "./clicker.js";
-import { inDemo } from "./demo.js";
+import { announceJump, endJump, inDemo } from "./demo.js";
 import { part, render } from "./dom.js";
 import { isPressing } from "./moves.js";
 import { position } from "./navigation.js";
@@ -77,6 +77,7 @@ const startDemo = (step) => jump({ demo: "start", step });
  */
 function goToDemo(step) {
   if (isInTurn(step)) return startDemo(step);
+  announceJump(steps()[step].row, steps()[stepBefore(step)].row);
   remember("pending-demo", String(step));
   return jump({ goTo: stepBefore(step), animate: false });
 }
@@ -88,6 +89,7 @@ function startPendingDemo() {
   remember("pending-demo", "");
   const step = Number(pending);
   if (steps()[step]?.kind === "demo" && isInTurn(step)) startDemo(step);
+  else endJump();
 }
 
 let byPointer = false;

@@ -2,6 +2,7 @@
 // text. See server/site/classpages/room_slides.go.
 import { all, find, setText } from "../../lib/dom.js";
 import { sendCommand, stateOf } from "../../lib/figure.js";
+import { headingOver } from "./demo.js";
 import { button, part, role, show, showJoin, stage } from "./dom.js";
 import { fit } from "./fit.js";
 import { controlLineBreaks } from "./line-breaks.js";
@@ -36,13 +37,14 @@ function fitAll() {
  * @param {boolean} underTask
  */
 function drawHeading(row, underTask) {
-  const heading = row?.dataset.heading ?? find("#play-title")?.textContent ?? "";
+  const ownHeading = row?.dataset.heading ?? find("#play-title")?.textContent ?? "";
+  const heading = headingOver(row) || ownHeading;
   setText(part("heading"), heading);
   setText(part("scene-heading"), heading);
   controlLineBreaks();
 
   // The title slide has its own heading, and the room's code.
-  const isTitle = row?.dataset.kind === "title";
+  const isTitle = row?.dataset.kind === "title" && !headingOver(row);
   part("heading")?.classList.toggle("unneeded", underTask || isTitle);
   if (isTitle && !underTask) showJoin(false);
 }
@@ -64,6 +66,9 @@ function arrive() {
   fitAll();
 }
 
+/** The name of the empty slide under the heading of a demo that is starting. */
+const blankSlide = "~starting";
+
 /** The slide that was last drawn, and whether a task covered it. */
 let drawn = "";
 
@@ -72,7 +77,8 @@ function draw() {
   if (state.room.scene && !state.exploring && !inRoomTopic()) return;
 
   const row = currentSlide();
-  const textName = row?.dataset.name ?? ""; // only a slide of text has a name
+  const ownName = row?.dataset.name ?? ""; // only a slide of text has a name
+  const textName = headingOver(row) ? blankSlide : ownName;
   const underTask = Boolean(find(".room-task:not([hidden])"));
   document.body.toggleAttribute("data-covered", Boolean(textName) || underTask);
   for (const slide of all(".room-stage > .slide")) show(slide, slide.dataset.name === textName);

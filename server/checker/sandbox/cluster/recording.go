@@ -109,7 +109,7 @@ func (c *Cluster) record(e entry) {
 		r.bytes += argOverhead + len(arg)
 	}
 	if len(r.entries) == maxEntries || r.bytes > maxRecordedBytes {
-		c.stopRecording()
+		c.StopRecording()
 		return
 	}
 	e.T = c.Now()
@@ -118,7 +118,8 @@ func (c *Cluster) record(e entry) {
 
 func (c *Cluster) recordAction(a run.Action) { c.record(entry{Action: runjson.Append(nil, a)}) }
 
-func (c *Cluster) stopRecording() {
+// StopRecording ends the recording. The session continues.
+func (c *Cluster) StopRecording() {
 	c.recording.full = true
 	c.recording.end = c.Now()
 	c.feed.MarkFull()
