@@ -17,8 +17,8 @@ driver.inline.assume.unchecked-script: "Lockstep could not check the top-level c
 
 driver.inline.replaced: "The work itself was not checked: {calls} at lines {lines}."
 driver.inline.replaced.one: "The work itself was not checked: {calls} at line {lines}."
-driver.inline.early-read: "{call} runs before the lock is acquired, and its result decides the condition at line {line}. Another holder may change that data in between. If you use that data to decide whether the work is still needed, read it again under the lock."
-driver.inline.early-read.redis: "{call} reads a key before the lock is acquired, and line {line} changes that key. Another holder may change it between the read and the lock. If you use that data to decide whether the work is still needed, read it again under the lock."
+driver.inline.early-read: "{call} runs before the lock is acquired, and its result decides the condition at line {line}. Another holder may change that data in between."
+driver.inline.early-read.redis: "{call} reads a key before the lock is acquired, and line {line} changes that key. Another holder may change it between the read and the lock."
 driver.remark: "Note on line {line}: {text}"
 
 driver.inline.refuse.not-a-lock: "{function} does not use {key} as a lock: it never releases the key, or the key keeps nobody out. The key looks like a cache entry, a flag or a counter. If it is a lock, write a test driver that calls work() while the lock is held."
@@ -27,6 +27,7 @@ driver.inline.refuse.delegated: "{function} only calls imported code that acquir
 driver.inline.refuse.failed: "{function} failed when Lockstep called it with stand-ins (stubs): {error}"
 driver.inline.refuse.unfinished: "{function} did not finish when Lockstep called it with stand-ins (stubs)."
 driver.inline.refuse.guard: "{function} did not reach a lock when Lockstep called it with stand-ins (stubs), because the condition at line {line} ended the call. Call it with real data in a test driver."
+driver.inline.refuse.loop: "This call may acquire a lock, but it is in a loop that acquired none when Lockstep ran {function}. The loop’s collection was probably empty. Move the body of the loop into a function that takes one item, or supply real data in a test driver."
 driver.inline.refuse.keys-differ: "Two clients that called {function} used different keys, so they did not compete for one lock."
 driver.inline.refuse.shared: "{function} admits several clients to {key}, like a semaphore or a read lock. Check it with lockstep check --permits N, or write a test driver."
 driver.inline.refuse.too-many: "The file has too many functions that use a lock. {function} and those after it are not checked."

@@ -17,8 +17,8 @@ driver.inline.assume.unchecked-script: "Lockstep tidak dapat menyemak panggilan 
 
 driver.inline.replaced: "Kerja itu sendiri tidak disemak: {calls} pada baris {lines}."
 driver.inline.replaced.one: "Kerja itu sendiri tidak disemak: {calls} pada baris {lines}."
-driver.inline.early-read: "{call} dijalankan sebelum kunci diperoleh, dan hasilnya menentukan syarat pada baris {line}. Pemegang lain mungkin mengubah data itu dalam selang tersebut. Jika data itu menentukan sama ada kerja masih perlu, baca semula semasa memegang kunci."
-driver.inline.early-read.redis: "{call} membaca satu key sebelum kunci diperoleh, dan baris {line} mengubah key itu. Pemegang lain mungkin mengubahnya selepas bacaan itu dan sebelum kunci diperoleh. Jika key itu menentukan sama ada kerja masih diperlukan, baca semula selepas memperoleh kunci."
+driver.inline.early-read: "{call} dijalankan sebelum kunci diperoleh, dan hasilnya menentukan syarat pada baris {line}. Pemegang lain mungkin mengubah data itu dalam selang tersebut."
+driver.inline.early-read.redis: "{call} membaca satu key sebelum kunci diperoleh, dan baris {line} mengubah key itu. Pemegang lain mungkin mengubahnya selepas bacaan itu dan sebelum kunci diperoleh."
 driver.remark: "Nota pada baris {line}: {text}"
 
 driver.inline.refuse.not-a-lock: "{function} tidak menggunakan {key} sebagai kunci: ia tidak pernah dilepaskan, atau tidak menghalang sesiapa. Ia kelihatan seperti entri cache, penanda atau pembilang. Jika ia memang kunci, tulis pemacu yang memanggil work() semasa kunci dipegang."
@@ -27,6 +27,7 @@ driver.inline.refuse.delegated: "{function} hanya memanggil kod yang diimport, y
 driver.inline.refuse.failed: "{function} gagal apabila Lockstep memanggilnya dengan pengganti: {error}"
 driver.inline.refuse.unfinished: "{function} tidak selesai apabila Lockstep memanggilnya dengan pengganti."
 driver.inline.refuse.guard: "{function} tidak sampai ke kunci apabila Lockstep memanggilnya dengan pengganti, kerana syarat pada baris {line} menamatkan panggilan itu. Panggil fungsi ini dengan data sebenar dalam pemacu."
+driver.inline.refuse.loop: "Panggilan ini mungkin memperoleh kunci, tetapi gelungnya tidak memperoleh sebarang kunci apabila Lockstep menjalankan {function}. Koleksi gelung itu mungkin kosong. Pindahkan isi gelung ke dalam fungsi yang menerima satu item, atau berikan data sebenar dalam pemacu."
 driver.inline.refuse.keys-differ: "Dua klien yang memanggil {function} menggunakan kunci yang berlainan, jadi mereka tidak bersaing."
 driver.inline.refuse.shared: "{function} membenarkan beberapa klien memegang {key}, seperti semafor atau kunci baca. Semak dengan lockstep check --permits N, atau tulis pemacu."
 driver.inline.refuse.too-many: "Fail ini mempunyai terlalu banyak fungsi yang menggunakan kunci. {function} dan fungsi selepasnya tidak disemak."

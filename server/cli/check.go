@@ -214,7 +214,7 @@ func (c *checkCommand) hasFailure(results ...*checkreport.Result) bool {
 
 // failsStrictly reports whether --strict fails.
 func (c *checkCommand) failsStrictly(results ...*checkreport.Result) bool {
-	return c.Strict && slices.ContainsFunc(results, (*checkreport.Result).FailsStrictly)
+	return c.Strict && checkreport.FailStrictly(results...)
 }
 
 // tooManyWarnings reports whether --max-warnings fails.

@@ -68,8 +68,8 @@ func (f *checkedFile) mayBlameStandIn(known *filecheck.Known) bool {
 	}
 
 	return slices.ContainsFunc(f.outcome.Report.Findings, func(finding lockcheck.Finding) bool {
-		// The evidence for NeverAcquires rules out a stand-in.
-		return known.IsNew(finding) && finding.ID != requirements.NeverAcquires
+		// The evidence for NeverAcquires rules out a stand-in, and ReadBeforeLock needs one to be seen.
+		return known.IsNew(finding) && finding.ID != requirements.NeverAcquires && finding.ID != requirements.ReadBeforeLock
 	})
 }
 

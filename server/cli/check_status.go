@@ -13,7 +13,7 @@ import (
 // A lock that could not be checked takes precedence over a finding, so that a broken CI job is not
 // mistaken for a broken lock. A run that checked nothing does not pass either.
 func (p *checkPrinter) status(args []string) error {
-	if problems := slices.Concat(p.missingVerdicts(args), p.unrunAcquisitions()); len(problems) > 0 {
+	if problems := slices.Concat(p.missingVerdicts(args), p.unrunAcquisitions(), p.missedCalls()); len(problems) > 0 {
 		return usagef("%s", strings.Join(problems, "\nlockstep: "))
 	}
 	if err := p.requireCheckedFile(); err != nil {
@@ -62,6 +62,19 @@ func (p *checkPrinter) unrunAcquisitions() (problems []string) {
 				problems = append(problems, problem)
 			}
 		}
+	}
+	return problems
+}
+
+// missedCalls describes each call in a named file that gives the lock a key and never ran, and then says
+// what to do about them.
+func (p *checkPrinter) missedCalls() (problems []string) {
+	phrases := p.builder.Phrases
+	for _, call := range checkreport.MissedCalls(p.results...) {
+		problems = append(problems, escape(call.Position.String()+": "+phrases.Say("check-output.missed-call", "function", call.Function)))
+	}
+	if len(problems) > 0 {
+		problems[len(problems)-1] += "\n" + phrases.Say("check-output.missed-call.advice")
 	}
 	return problems
 }

@@ -89,7 +89,8 @@ func printDriver(w io.Writer, phrases phrase.Catalog, result *drivergen.Result) 
 		text += "\n" + result.ReplacedWork.In(phrases) + "\n"
 	}
 	if read := result.EarlyRead; read != nil {
-		text += phrases.Say("driver.remark", "line", strconv.Itoa(read.Line), "text", read.Text.In(phrases)) + "\n"
+		remark := phrases.Say("sentence.and", "sentence", read.Text.In(phrases), "more", phrases.Say("check.read-before-lock.fix"))
+		text += phrases.Say("driver.remark", "line", strconv.Itoa(read.Line), "text", remark) + "\n"
 	}
 	fmt.Fprintln(w, escapeLines(text))
 }

@@ -178,15 +178,16 @@ func (lc *lockChecker) describe(lang string, result *checkreport.Result) *checkR
 	return report
 }
 
-// addPass says what a pass has tested. Without findings, the headline names the call in place of the counts.
+// addPass says what a pass has tested. Without findings, the headline names the call. The counts are left
+// out, so that nothing above a warning says "passed".
 func (report *checkReport) addPass(c phrase.Catalog) {
 	pass := checkreport.Wording{Phrases: c, Editor: true}.Pass(report.Result)
 	pass.Limit = words.Unbroken(pass.Limit)
 	report.Pass = &pass
 	if len(report.Findings) == 0 {
 		report.Headline = pass.Headline
-		report.Summary = ""
 	}
+	report.Summary = ""
 }
 
 // describeScope says in how many runs and on which deployment the lock was checked. It returns "" if no

@@ -3,6 +3,7 @@ package checkreport
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"lockstep/server/checker/drivergen"
 	"lockstep/server/checker/explore"
@@ -54,25 +55,19 @@ func (b *Builder) AddOutcome(r *Result, outcome *filecheck.Outcome) {
 	for _, n := range outcome.EntryNotes {
 		r.entryNotes = append(r.entryNotes, Note{b.Locate(n.Position), b.Say(n.Text)})
 	}
-	b.addOwnWork(r, outcome)
+	b.addReplacedWork(r, outcome)
 	b.addScope(r, outcome.Scope)
 	b.noteUnusedComments(r)
 }
 
-// addOwnWork records what the check can say about the code around the lock: the work that it replaced,
-// and the calls whose results may be stale.
-func (b *Builder) addOwnWork(r *Result, outcome *filecheck.Outcome) {
+// addReplacedWork records the user's work that the drivers replaced.
+func (b *Builder) addReplacedWork(r *Result, outcome *filecheck.Outcome) {
 	for _, path := range outcome.Paths {
-		if path.ReplacedWork != nil {
-			if text := b.Say(path.ReplacedWork); !slices.Contains(r.ReplacedWork, text) {
-				r.ReplacedWork = append(r.ReplacedWork, text)
-			}
+		if path.ReplacedWork == nil {
+			continue
 		}
-		if read := path.EarlyRead; read != nil {
-			note := Note{b.Locate(lockcheck.Position{File: trace.ProgramFile, Line: read.Line}), b.Say(read.Text)}
-			if !slices.Contains(r.Notes, note) {
-				r.Notes = append(r.Notes, note)
-			}
+		if text := b.Say(path.ReplacedWork); !slices.Contains(r.ReplacedWork, text) {
+			r.ReplacedWork = append(r.ReplacedWork, text)
 		}
 	}
 }
@@ -185,10 +180,13 @@ func (b *Builder) lines(file string) []string {
 	return b.Lines(file)
 }
 
-// AddNotes appends notes to r.
+// AddNotes appends notes to r, except those that one of its findings already gives as the fix.
 func (b *Builder) AddNotes(r *Result, notes []lockcheck.Note) {
 	for _, n := range notes {
-		r.Notes = append(r.Notes, Note{b.Locate(n.Position), b.Say(n.Text)})
+		note := Note{b.Locate(n.Position), b.Say(n.Text)}
+		if !slices.ContainsFunc(r.Findings, func(f Finding) bool { return strings.Contains(f.Fix, note.Message) }) {
+			r.Notes = append(r.Notes, note)
+		}
 	}
 }
 

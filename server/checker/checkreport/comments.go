@@ -63,9 +63,7 @@ func (b *Builder) noteUnusedComments(r *Result) {
 			id := requirements.ID(name)
 			failed := func(f Finding) bool { return f.ID == id }
 			used := func(f Finding) bool { return f.ID == id && f.Position == Position{r.File, target} }
-			acceptsCall := id == requirements.MutualExclusion && slices.ContainsFunc(r.UncheckedCode, func(c UncheckedCode) bool {
-				return c.Allowed && c.Position == Position{r.File, target}
-			})
+			acceptsCall := id == requirements.MutualExclusion && r.acceptsUnrun(Position{r.File, target})
 			checked := slices.Contains(r.Passed, id) || slices.ContainsFunc(r.Findings, failed)
 			switch {
 			case !slices.Contains(lockcheck.FindingIDs, id):
@@ -75,4 +73,10 @@ func (b *Builder) noteUnusedComments(r *Result) {
 			}
 		}
 	}
+}
+
+// acceptsUnrun reports whether a comment accepts that the code at a position never ran.
+func (r *Result) acceptsUnrun(at Position) bool {
+	return slices.ContainsFunc(r.UncheckedCode, func(c UncheckedCode) bool { return c.Allowed && c.Position == at }) ||
+		slices.ContainsFunc(r.UnrunCalls, func(c UnrunCall) bool { return c.Allowed && c.Position == at })
 }

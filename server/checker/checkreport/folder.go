@@ -11,7 +11,7 @@ import (
 // isBrief reports whether a file of a folder gets no more than its findings and a short conclusion.
 func (t Text) isBrief(r *Result) bool {
 	lacksVerdict := (r.Unanswered() && !r.Tolerated) || len(r.UnrunAcquisitions()) > 0
-	explainsFailure := lacksVerdict || (t.Strict && r.FailsStrictly())
+	explainsFailure := lacksVerdict || (t.Strict && FailStrictly(r))
 	return r.Found && !t.detailed() && !explainsFailure
 }
 
@@ -99,8 +99,12 @@ func (m madeCalls) unrun(results ...*Result) (unrun []UnrunCall) {
 	return unrun
 }
 
-// checkedInPart is like [Result.Incomplete], but includes the functions and calls that never ran, although
-// they change no exit status.
+// missed is like [madeCalls.unrun], for the calls that keep their file from passing.
+func (m madeCalls) missed(results ...*Result) []UnrunCall {
+	return filter.All(m.unrun(results...), UnrunCall.preventsPass)
+}
+
+// checkedInPart is like [Result.Incomplete], but includes every function and call that never ran.
 func (m madeCalls) checkedInPart(r *Result) bool {
-	return r.Incomplete() || len(r.entryNotes) > 0 || len(m.unrun(r)) > 0
+	return r.hasGaps() || len(r.entryNotes) > 0 || len(m.unrun(r)) > 0
 }

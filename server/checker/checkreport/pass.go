@@ -176,7 +176,10 @@ func (w Wording) ttl(call TestedCall) string {
 func (w Wording) sameKey() string { return w.Phrases.Say("check-output.pass.same-key") }
 
 func (w Wording) unrunCalls(r *Result) []string {
-	return listed(w, r.UnrunCalls, maxListedCalls, w.moreUnrun(), func(call UnrunCall) string {
+	// A list that is cut keeps the calls that prevent a pass.
+	others := slices.DeleteFunc(slices.Clone(r.UnrunCalls), UnrunCall.preventsPass)
+	calls := slices.Concat(filter.All(r.UnrunCalls, UnrunCall.preventsPass), others)
+	return listed(w, calls, maxListedCalls, w.moreUnrun(), func(call UnrunCall) string {
 		return w.unrunCall(call, w.lines(call.Line))
 	})
 }
@@ -195,29 +198,39 @@ func (w Wording) unrunCall(call UnrunCall, where string) string {
 }
 
 // work names the user's work, so that nobody takes a pass of the lock for a pass of that work.
-func (w Wording) work(r *Result) (texts []string) {
-	var lines []int
-	var names []string
-	for _, work := range r.Work {
-		lines = append(lines, work.Line)
-		if !slices.Contains(names, work.Function) {
-			names = append(names, work.Function)
-		}
-	}
-	if len(names) > 0 {
-		names = listed(w, names, maxListedNames, "check-output.pass.more-names", strings.Clone)
-		calls := strings.Join(names, w.Phrases.Say("list.comma"))
-		texts = append(texts, w.Phrases.Say("check-output.pass.work", "where", w.lines(lines...), "calls", calls))
-	}
+// The calls that are not awaited come first, because they may outlast the lock.
+func (w Wording) work(r *Result) []string {
+	texts := slices.Concat(
+		w.calls("check-output.pass.work.unawaited", filter.All(r.Work, func(call Work) bool { return call.Unawaited })),
+		w.calls("check-output.pass.work", filter.All(r.Work, func(call Work) bool { return !call.Unawaited })),
+	)
 
 	if slices.ContainsFunc(r.TestedCalls, func(call TestedCall) bool { return !call.hasWork }) {
 		key := "check-output.pass.work.unnamed"
-		if len(names) > 0 {
+		if len(r.Work) > 0 {
 			key = "check-output.pass.work.other"
 		}
 		texts = append(texts, w.Phrases.Say(key))
 	}
 	return texts
+}
+
+// calls names some of the work with a phrase. It returns nil if there is none.
+func (w Wording) calls(key string, calls []Work) []string {
+	if len(calls) == 0 {
+		return nil
+	}
+
+	var lines []int
+	var names []string
+	for _, call := range calls {
+		lines = append(lines, call.Line)
+		if !slices.Contains(names, call.Function) {
+			names = append(names, call.Function)
+		}
+	}
+	names = listed(w, names, maxListedNames, "check-output.pass.more-names", strings.Clone)
+	return []string{w.Phrases.Say(key, "where", w.lines(lines...), "calls", strings.Join(names, w.Phrases.Say("list.comma")))}
 }
 
 // longerWork says for how short a work a TTL has passed. A lock that renews itself has had long work too.

@@ -198,19 +198,37 @@ func (r *Result) UnrunAcquisitions() []UncheckedCode {
 }
 
 // Passes reports whether some result has a verdict, and none fails or has an acquisition that never ran.
+// It is also false if there are [MissedCalls].
 func Passes(results ...*Result) bool {
 	answered := func(r *Result) bool { return !r.Unanswered() }
 	objects := func(r *Result) bool { return r.Fails() || len(r.UnrunAcquisitions()) > 0 }
-	return slices.ContainsFunc(results, answered) && !slices.ContainsFunc(results, objects)
+	return slices.ContainsFunc(results, answered) && !slices.ContainsFunc(results, objects) && len(MissedCalls(results...)) == 0
 }
 
-// Incomplete reports whether some code, or a requirement that applies, was not checked.
+// MissedCalls returns the calls in named files that give the lock a key, ran in no file's check, and are
+// not allowed.
+func MissedCalls(results ...*Result) []UnrunCall {
+	return callsFromOtherFiles(results).missed(filter.All(results, func(r *Result) bool { return !r.Found })...)
+}
+
+// Incomplete reports whether some code, a call that gives the lock a key, or a requirement that applies,
+// was not checked.
 func (r *Result) Incomplete() bool {
+	return r.hasGaps() || slices.ContainsFunc(r.UnrunCalls, UnrunCall.preventsPass)
+}
+
+// hasGaps is like [Result.Incomplete], but ignores the calls, which another file's check may make.
+func (r *Result) hasGaps() bool {
 	return r.Error != nil || len(r.UncheckedCode) > 0 || slices.ContainsFunc(r.NotChecked, NotChecked.applies)
 }
 
-// FailsStrictly is like [Result.Incomplete], but ignores the requirements that the user has excused.
-func (r *Result) FailsStrictly() bool {
+// FailStrictly reports whether some result is incomplete, apart from what the user has excused and the
+// calls that another file's check has made.
+func FailStrictly(results ...*Result) bool {
+	return slices.ContainsFunc(results, (*Result).hasUnexcusedGaps) || len(callsFromOtherFiles(results).missed(results...)) > 0
+}
+
+func (r *Result) hasUnexcusedGaps() bool {
 	required := func(n NotChecked) bool { return !n.Inapplicable && !n.excused }
 	return r.Error != nil || len(r.UncheckedCode) > 0 || slices.ContainsFunc(r.NotChecked, required)
 }

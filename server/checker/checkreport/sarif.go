@@ -33,6 +33,7 @@ func (s SARIF) Log(results []*Result) any {
 	findings := []object{}
 	notifications := []object{}
 	succeeded := len(results) == 0
+	made := callsFromOtherFiles(results)
 	for _, r := range results {
 		for i := range r.Findings {
 			f := &r.Findings[i]
@@ -41,7 +42,7 @@ func (s SARIF) Log(results []*Result) any {
 				findings = append(findings, s.finding(r, f))
 			}
 		}
-		notifications = append(notifications, s.notifications(r)...)
+		notifications = append(notifications, s.notifications(r, made.unrun(r))...)
 		// GitHub rejects a log without success, so one refusal must not hide the other files' findings.
 		succeeded = succeeded || !r.Unanswered() || r.Tolerated
 	}
@@ -97,8 +98,9 @@ func (s SARIF) finding(r *Result, f *Finding) object {
 	return finding
 }
 
-// notifications returns a result's notes, what was not checked, its driver and its error.
-func (s SARIF) notifications(r *Result) (notifications []object) {
+// notifications returns a result's notes, what was not checked, its driver and its error. unrun are
+// its calls that no file's check has made.
+func (s SARIF) notifications(r *Result, unrun []UnrunCall) (notifications []object) {
 	notify := func(level string, at Position, text string) {
 		notifications = append(notifications, located(r, at, object{"level": level, "message": message(text)}))
 	}
@@ -113,6 +115,22 @@ func (s SARIF) notifications(r *Result) (notifications []object) {
 	for _, n := range r.UncheckedCode {
 		notify("warning", n.Position, notChecked(n.Position.String(), n.Message))
 	}
+
+	w := Wording{Phrases: s.Phrases, Full: true}
+	item := func(text string) string {
+		return s.redact(s.Phrases.Say("check-output.pass.unchecked.one", "item", text))
+	}
+	for _, call := range unrun {
+		level := "note"
+		if call.preventsPass() {
+			level = "warning"
+		}
+		notify(level, call.Position, item(w.unrunCall(call, w.lines(call.Line))))
+	}
+	for _, work := range w.work(r) {
+		notify("note", wholeFile, item(work))
+	}
+
 	for _, group := range groupByReason(r.NotChecked) {
 		notify("note", wholeFile, notChecked(strings.Join(group.ids, ", "), group.reason))
 	}

@@ -6,6 +6,7 @@ import (
 	"lockstep/server/checker/explore"
 	"lockstep/server/checker/filecheck"
 	"lockstep/server/checker/lockcheck"
+	"lockstep/server/checker/requirements"
 	"lockstep/sim/trace"
 	"lockstep/sim/truncate"
 )
@@ -39,12 +40,21 @@ type UnrunCall struct {
 	// At most one of these is set. Both quote the source.
 	Key      string   `json:"key,omitempty"`
 	KeyParts []string `json:"key_parts,omitempty"` // the arguments from which the function builds the key
+
+	Allowed bool `json:"allowed,omitempty"` // it gives the lock a key, and a comment accepts that it never ran
+
+	givesKey bool
 }
 
-// Work is one of the user's calls that the check replaced.
+// preventsPass reports whether the call gives the lock a key, and no comment accepts it. The caller's own
+// mistakes, such as an ignored result, show only if it runs.
+func (c UnrunCall) preventsPass() bool { return c.givesKey && !c.Allowed }
+
+// Work is one of the user's calls under the lock.
 type Work struct {
 	Position
-	Function string `json:"function"`
+	Function  string `json:"function"`
+	Unawaited bool   `json:"unawaited,omitempty"`
 }
 
 // addScope records what a pass has tested, and what it has not.
@@ -71,8 +81,11 @@ func (b *Builder) addScope(r *Result, scope filecheck.Scope) {
 			permits:    call.Lock.Permits > 0,
 		})
 	}
+
+	lines := b.lines(trace.ProgramFile)
 	for _, call := range scope.Unrun {
-		unrun := UnrunCall{Position: inFile(call.Line), Function: call.Function}
+		unrun := UnrunCall{Position: inFile(call.Line), Function: call.Function, givesKey: call.GivesKey}
+		unrun.Allowed = call.GivesKey && allowingComment(lines, call.Line, requirements.MutualExclusion) != ""
 		for _, part := range call.Key {
 			unrun.KeyParts = append(unrun.KeyParts, b.quoteKey(part))
 		}
@@ -83,8 +96,8 @@ func (b *Builder) addScope(r *Result, scope filecheck.Scope) {
 		r.UnrunCalls = append(r.UnrunCalls, unrun)
 	}
 
-	for _, site := range scope.Work {
-		r.Work = append(r.Work, Work{b.Locate(lockcheck.Position(site.Place)), site.Text})
+	for _, call := range scope.Work {
+		r.Work = append(r.Work, Work{inFile(call.Line), call.Text, call.Unawaited})
 	}
 	slices.SortStableFunc(r.Work, func(a, b Work) int { return a.Line - b.Line })
 }
@@ -93,5 +106,5 @@ func (b *Builder) addScope(r *Result, scope filecheck.Scope) {
 func (b *Builder) quoteKey(key string) string { return truncate.Runes(b.Mask.Hide(key), maxKeyLength) }
 
 // IsPass reports whether r is a pass that can say what it has tested. It may still have warnings, or
-// requirements that were not checked.
+// requirements and calls that were not checked.
 func (r *Result) IsPass() bool { return len(r.TestedCalls) > 0 }

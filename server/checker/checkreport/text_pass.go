@@ -70,12 +70,27 @@ func (t Text) folderPass(results []*Result) []string {
 	if files := t.unreachedCallers(results); files != "" {
 		unchecked = append(unchecked, t.Phrases.Say("check-output.pass.unreached-callers", "files", files))
 	}
+	if calls := t.unawaitedCalls(filter.All(passes, t.isCounted)); calls != "" {
+		unchecked = append(unchecked, t.Phrases.Say("check-output.pass.work.callers.unawaited", "calls", calls))
+	}
 	if len(ofCallers) > 0 {
 		unchecked = append(unchecked, t.Phrases.Say("check-output.pass.work.callers"))
 	}
 	unchecked = append(unchecked, w.longerWork(passes...)...)
 
 	return slices.Concat(t.indented(1, keys...), t.indented(0, w.sameKey()), t.uncheckedList(0, unchecked), t.guide(0, w.limit(all)))
+}
+
+// unawaitedCalls names the calls that some files make under the lock without await, or returns "".
+func (t Text) unawaitedCalls(results []*Result) string {
+	var calls []Work
+	for _, r := range results {
+		calls = append(calls, filter.All(r.Work, func(call Work) bool { return call.Unawaited })...)
+	}
+	names := listed(t.wording(), calls, maxListedNames, "check-output.pass.more-names", func(call Work) string {
+		return call.Function + " (" + call.Position.String() + ")"
+	})
+	return strings.Join(names, t.Phrases.Say("list.comma"))
 }
 
 // at returns "at orders.js:12".

@@ -3,9 +3,11 @@ package drivergen
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"slices"
 	"strings"
 
+	"lockstep/server/javascript/awaitsites"
 	"lockstep/server/javascript/bundle"
 	"lockstep/server/javascript/outline"
 	"lockstep/sim/filter"
@@ -56,7 +58,9 @@ type generator struct {
 
 	doubtful []*Refusal // about functions that may be locks, which matter only beside a real one
 	hindered *Refusal   // about a function that failed too early to show whether it is a lock
-	guarded  *Refusal   // about a function whose own condition kept it from any lock
+	guarded  *Refusal   // about a function whose own condition or loop kept it from any lock
+
+	inline *inlineSearch // nil if no function was searched for an inline lock
 }
 
 func newGenerator(ctx context.Context, files *bundle.Bundle, o Options, player Player) (*generator, error) {
@@ -90,8 +94,29 @@ func (g *generator) play(files *bundle.Bundle, until trace.Time, inspect func([]
 
 // readOutline plays the run in which the program prints its outline.
 func (g *generator) readOutline() error {
+	var err error
+	g.outline, err = g.outlineOf("")
+	return err
+}
+
+// readWork lists the calls in a section of the entry file.
+func (g *generator) readWork(section awaitsites.Section) (*awaitsites.Work, error) {
+	encoded, err := json.Marshal(section)
+	if err != nil {
+		return nil, err
+	}
+	o, err := g.outlineOf(string(encoded))
+	if err != nil {
+		return nil, err
+	}
+	return o.Work, nil
+}
+
+// outlineOf asks a run for an outline. section is as in [bundle.Bundle].
+func (g *generator) outlineOf(section string) (*outline.Outline, error) {
 	request := *g.files
 	request.Outline = true
+	request.Section = section
 
 	var encoded strings.Builder
 	err := g.play(&request, trialLength, func(events []trace.Event) {
@@ -102,14 +127,14 @@ func (g *generator) readOutline() error {
 		}
 	})
 	if err != nil {
-		return err
+		return nil, err
 	}
 
-	g.outline, err = outline.Decode(encoded.String())
+	o, err := outline.Decode(encoded.String())
 	if err != nil {
-		return &Refusal{Kind: CannotDrive, Reason: text("refuse.too-large")} // console output is limited
+		return nil, &Refusal{Kind: CannotDrive, Reason: text("refuse.too-large")} // console output is limited
 	}
-	return nil
+	return o, nil
 }
 
 // generate returns a path for every lock that it can drive with confidence, even if the lock fails

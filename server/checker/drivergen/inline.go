@@ -39,10 +39,13 @@ type inlineSearch struct {
 	// otherwise likely to be a part of that lock, and so is one that awaits no work.
 	sparePaths    []*Result
 	spareRefusals []*Refusal
+
+	repeats map[string][]*Result // by function: the paths that were left out because another has their lock
 }
 
 func (g *generator) addInlinePaths(plan *Plan) error {
-	s := &inlineSearch{generator: g, plan: plan}
+	s := &inlineSearch{generator: g, plan: plan, repeats: make(map[string][]*Result)}
+	g.inline = s
 	targets := g.inlineTargets()
 	if err := s.searchAll(targets); err != nil {
 		return err
@@ -238,6 +241,8 @@ func (s *inlineSearch) addPath(t inlineTarget, w *inlineWriter, r *inlinelock.Re
 	if !slices.ContainsFunc(s.found, isSameLock) {
 		s.found = append(s.found, r)
 		s.plan.Paths = append(s.plan.Paths, s.path(t, r, w))
+	} else {
+		s.repeats[t.function().Label] = append(s.repeats[t.function().Label], s.path(t, r, w))
 	}
 	s.checked = append(s.checked, t.function().Label)
 	s.dropHelpers(t)
@@ -251,6 +256,7 @@ func (s *inlineSearch) full() bool {
 // try lets package inlinelock search a function with the drivers of one writer.
 func (s *inlineSearch) try(w *inlineWriter, o inlinelock.Options) (*inlinelock.Result, error) {
 	o.Script = w.statement == ""
+	o.ReadWork = s.readWork
 	play := func(c inlinelock.Choices, inspect func([]trace.Event)) error {
 		return s.play(s.files.WithDriver(w.driver(c)), trialLength, inspect)
 	}
@@ -338,6 +344,10 @@ func (s *inlineSearch) refuse(t inlineTarget, r *inlinelock.Result, w *inlineWri
 	if r.Guard != nil && s.guarded == nil {
 		reason := text("inline.refuse.guard", "function", t.title(), "line", lineList(*r.Guard))
 		s.guarded = &Refusal{Kind: NoLock, File: r.Guard.File, Line: r.Guard.Line, Reason: reason}
+	}
+	if line := t.function().Looped; line > 0 && r.Verdict == inlinelock.NoKey && r.Error == "" && s.guarded == nil {
+		reason := text("inline.refuse.loop", "function", t.title())
+		s.guarded = &Refusal{Kind: CannotDrive, File: trace.ProgramFile, Line: line, Reason: reason, BeforeLock: true}
 	}
 	if r.Verdict == inlinelock.NoKey && (r.Error == "" || r.At.File == File) {
 		return

@@ -32,7 +32,7 @@ func (s *inlineSearch) path(t inlineTarget, r *inlinelock.Result, w *inlineWrite
 	path.KeepsKey = !r.Released
 
 	hasOwnWork := t.closer == nil && !t.function().Decorator && !r.Choices.Before
-	if hasOwnWork {
+	if hasOwnWork && len(r.OwnWork) > 0 {
 		path.ReplacedWork = new(replacedWork(r.OwnWork))
 	}
 	if read := r.EarlyRead; read != nil {
@@ -71,16 +71,18 @@ func (s *inlineSearch) path(t inlineTarget, r *inlinelock.Result, w *inlineWrite
 }
 
 // replacedWork names the calls that make up a function's own work, and their lines.
-func replacedWork(calls []inlinelock.Site) Text {
-	var names []string
-	key := "inline.replaced.one"
+func replacedWork(calls []awaitsites.Call) Text {
+	var names, lines []string
 	for _, call := range calls {
 		names = appendNew(names, call.Text)
-		if call.Place != calls[0].Place {
-			key = "inline.replaced"
-		}
+		lines = appendNew(lines, strconv.Itoa(call.Line))
 	}
-	return text(key, "calls", strings.Join(names, ", "), "lines", lineList(calls...))
+
+	key := "inline.replaced"
+	if len(lines) == 1 {
+		key = "inline.replaced.one"
+	}
+	return text(key, "calls", strings.Join(names, ", "), "lines", strings.Join(lines, ", "))
 }
 
 // assumptions says which call the driver takes for the work, and what its stand-ins decide.

@@ -2,6 +2,7 @@ package drivergen
 
 import (
 	"lockstep/server/checker/inlinelock"
+	"lockstep/server/javascript/awaitsites"
 	"lockstep/sim/trace"
 )
 
@@ -11,8 +12,8 @@ type Scope struct {
 	// Callers gives, for each key, the awaits of the entry file that asked for it, outermost first. It is
 	// nil if the driver calls the lock's function itself.
 	Callers map[string][]inlinelock.Site
-	// Work lists the user's calls that the driver and its stand-ins replace.
-	Work []inlinelock.Site
+	// Work lists the entry file's calls under the lock, whether or not the driver reaches them.
+	Work []awaitsites.Call
 
 	// MadeUp names the arguments and the stand-ins after their source, by their text. For example, "41553"
 	// stands for req.params.id.
@@ -43,8 +44,6 @@ func (t inlineTarget) scope(r *inlinelock.Result) Scope {
 		return scope
 	}
 	scope.Callers = r.Callers
-	if !r.Choices.Before {
-		scope.Work = r.OwnWork
-	}
+	scope.Work = r.OwnWork
 	return scope
 }

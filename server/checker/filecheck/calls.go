@@ -18,7 +18,7 @@ import (
 func (c *checker) checkCalls(files *bundle.Bundle, outcome *Outcome, failure error) error {
 	paths, err := c.futilePaths()
 	if err == nil && paths == nil {
-		paths, err = c.callPaths(files, c.planned)
+		paths, err = c.callPaths(files, outcome.Scope.Unrun)
 	}
 	if err != nil {
 		return err
@@ -35,16 +35,21 @@ func (c *checker) checkCalls(files *bundle.Bundle, outcome *Outcome, failure err
 	}
 
 	var reports []*lockcheck.Report
-	if failure == nil {
-		reports = append(reports, outcome.Report)
-	} else {
-		*outcome = Outcome{}
-	}
 	for _, p := range paths {
 		reports = append(reports, p.Report)
 	}
+	report := merge(reports)
+	switch {
+	case failure != nil:
+		*outcome = Outcome{Report: report}
+	case report.HasErrors():
+		outcome.Report = merge([]*lockcheck.Report{outcome.Report, report})
+	default: // a warning must not cost the other paths their passes
+		for _, warning := range report.Findings {
+			addFinding(outcome.Report, warning)
+		}
+	}
 	outcome.Paths = append(outcome.Paths, paths...)
-	outcome.Report = merge(reports)
 
 	outcome.OnlyArguments = refused && !outcome.Report.Stopped
 	if outcome.OnlyArguments {
@@ -53,21 +58,26 @@ func (c *checker) checkCalls(files *bundle.Bundle, outcome *Outcome, failure err
 	return nil
 }
 
-// callPaths returns a path for each call that its constants are enough to judge. reached is the number
-// of paths that the file has without them.
-func (c *checker) callPaths(files *bundle.Bundle, reached int) (paths []*Path, err error) {
-	calls := drivergen.Calls(files)
+// callPaths returns a path for each call that its constants are enough to judge. unrun are the calls
+// that the other paths are known to have missed.
+func (c *checker) callPaths(files *bundle.Bundle, unrun []UnrunCall) (paths []*Path, err error) {
 	userDirects := c.job.Driver != "" || files.Driver() != "" || c.job.Acquire != "" || c.job.Permits > 0
-	if len(calls) <= reached || userDirects {
+	if userDirects {
 		return nil, nil
 	}
 
+	calls := drivergen.Calls(files)
 	for _, call := range calls {
+		missed := c.planned == 0 || slices.ContainsFunc(unrun, func(u UnrunCall) bool { return u.Line == call.Line })
+		if !missed && len(calls) <= c.planned {
+			continue
+		}
+
 		var report *lockcheck.Report
 		replay, err := call.Replay(c.ctx, files, c.job.Client, c.player)
 		if replay != nil && err == nil {
 			at := lockcheck.Position{File: trace.ProgramFile, Line: call.Line}
-			report, err = c.judgeCall(replay, at, reached == 0)
+			report, err = c.judgeCall(replay, at, missed)
 		}
 		if err != nil && !isVerdictless(err) {
 			return nil, err

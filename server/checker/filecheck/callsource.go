@@ -56,7 +56,7 @@ func (s *callSource) arguments(i int) int {
 // describe quotes a call. It leaves out the key unless the line has one such call, with the same number of
 // arguments as in the syntax tree.
 func (s *callSource) describe(call coverage.LockCall) UnrunCall {
-	unrun := UnrunCall{Line: call.Line, Function: call.Name + "()"}
+	unrun := UnrunCall{Line: call.Line, Function: call.Name + "()", GivesKey: givesKey(call)}
 	found := s.calls[callPlace{call.Line, call.Name}]
 	if len(found) != 1 {
 		return unrun

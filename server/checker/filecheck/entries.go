@@ -41,6 +41,32 @@ func (c *checker) checkOtherEntries(plan *drivergen.Plan, marks []coverage.Mark,
 	return left, err
 }
 
+// checkOtherCallers adds a path for each function whose call gives the lock a key and has not run, as long
+// as the report has no error.
+func (c *checker) checkOtherCallers(plan *drivergen.Plan, calls []coverage.LockCall, o *Outcome) error {
+	// An outer call also makes the inner ones.
+	calls = slices.Clone(calls)
+	slices.SortStableFunc(calls, func(a, b coverage.LockCall) int { return b.Depth - a.Depth })
+
+	for _, call := range calls {
+		if !givesKey(call) || slices.Contains(o.Report.Evidence.Called, call.Place) || o.Report.HasErrors() {
+			continue
+		}
+		paths, err := plan.CallersAt(call.Line)
+		if err != nil && !isVerdictless(err) {
+			return err
+		}
+		for _, result := range paths {
+			if _, err := c.addPath(o, &Path{Result: result}); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func givesKey(call coverage.LockCall) bool { return len(call.Key.Arguments) > 0 }
+
 // noteUnrunEntries names the entries that asked for the lock in no probe. An entry without a path of its
 // own may still have run on another path, such as that of the factory which returns it.
 func noteUnrunEntries(entries []drivergen.Entry, marks []coverage.Mark, o *Outcome) {

@@ -145,6 +145,10 @@ func Check(ctx context.Context, job Job, player Player) (*Outcome, error) {
 		return outcome, err
 	}
 	useCallersLease(outcome)
+	if err := c.warnOfEarlyReads(outcome); err != nil {
+		outcome.Report = nil
+		return outcome, err
+	}
 	outcome.Report.Runs = c.runs
 	return outcome, nil
 }

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"lockstep/server/checker/drivergen"
-	"lockstep/server/checker/inlinelock"
 	"lockstep/server/checker/lockcheck"
+	"lockstep/server/javascript/awaitsites"
 	"lockstep/server/javascript/coverage"
 	"lockstep/sim/filter"
 	"lockstep/sim/trace"
@@ -19,7 +19,7 @@ import (
 type Scope struct {
 	Calls []TestedCall
 	Unrun []UnrunCall       // in the order of their lines
-	Work  []inlinelock.Site // the user's calls that were replaced
+	Work  []awaitsites.Call // the entry file's calls under the lock
 
 	// Ran lists the calls in any file that ran and may ask for the lock. The check of an imported file
 	// may have one of them as unrun.
@@ -56,6 +56,7 @@ type TestedCall struct {
 type UnrunCall struct {
 	Line     int
 	Function string   // such as "withLock()"
+	GivesKey bool     // some of its arguments go into the key
 	Key      []string // the expressions that go into the key, as the source writes them; nil if they are unknown
 	WholeKey bool     // the only one of them is the key
 }
@@ -67,7 +68,7 @@ func (c *checker) scopeOf(o *Outcome, calls []coverage.LockCall) Scope {
 	for _, p := range checked {
 		if !p.addsNothingTo(checked) {
 			scope.Calls = addMissing(scope.Calls, []TestedCall{p.testedCall(calls)}, TestedCall.sameAs)
-			scope.Work = addMissing(scope.Work, p.Scope.Work, func(a, b inlinelock.Site) bool { return a == b })
+			scope.Work = addMissing(scope.Work, p.Scope.Work, func(a, b awaitsites.Call) bool { return a == b })
 		}
 	}
 	slices.SortStableFunc(scope.Calls, func(a, b TestedCall) int { return cmp.Compare(a.Line, b.Line) })

@@ -26,6 +26,9 @@ func (c *checker) checkCoverage(plan *drivergen.Plan, o *Outcome) error {
 	if err != nil {
 		return err
 	}
+	if err := c.checkOtherCallers(plan, calls, o); err != nil {
+		return err
+	}
 	if len(o.Paths) > len(plan.Paths) { // the added paths have reached more
 		marks, calls, err = c.unreachedMarks(checked.Program, o)
 		if err != nil {

@@ -16,13 +16,15 @@ import (
 func (s *search) complete(r *Result, a, solo *attempt, candidates []*span) error {
 	work := candidates[len(candidates)-1]
 	r.Work = work.site()
-	r.OwnWork = s.named(solo.section.ownWork(work))
 	r.EarlyRead = solo.section.earlyRead(work)
 	r.describeCall(a, solo)
 	r.describeGuesses(a, solo)
 	r.describeRisks(a, solo, work, candidates)
 	r.addReadings(a, solo, work, candidates)
 
+	if err := s.readSource(r, solo.section, work); err != nil {
+		return err
+	}
 	if err := s.findSameToken(r); err != nil {
 		return err
 	}

@@ -1,12 +1,14 @@
 package inlinelock
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 
 	"lockstep/server/javascript/awaitsites"
 	"lockstep/sim/filter"
+	"lockstep/sim/trace"
 )
 
 // callers returns, for each key, the awaits of the entry file that were under way when the client asked
@@ -53,55 +55,75 @@ const standInOrigin = "https://app.example/"
 // itemIndex matches the ".0" in orders.0.id, which is the name of the stand-in for orders[0].id.
 var itemIndex = regexp.MustCompile(`\.(\d+)\b`)
 
-// noteCallbacks remembers the work that a trial has seen inside the callbacks under its lock. A later trial
-// may skip a callback that failed on made-up data, and so show nothing of it.
-func (s *search) noteCallbacks(lock *section) {
-	for _, a := range lock.spans {
-		if !a.Callback || !lock.covers(a.began) {
+// sourceSection says where the client held the lock around some work.
+func (s *section) sourceSection(work *span) awaitsites.Section {
+	labels := func(spans []*span) []string { return each(spans, func(a *span) string { return a.label }) }
+
+	around := filter.All(s.callsAt(work.began), func(a *span) bool { return a != work })
+	section := awaitsites.Section{
+		Acquisition: labels(s.callsAt(s.acquire.sent)),
+		Work:        labels(append(around, work)),
+	}
+	for _, a := range s.spans {
+		if a.File != trace.ProgramFile {
 			continue
 		}
-		if work := lock.callbackWork(a); len(work) > len(s.callbacks[a.site()]) {
-			s.callbacks[a.site()] = work
+		if s.release != nil && a.began > work.began && a.during(s.release.sent) && !a.Callback {
+			section.Release = append(section.Release, a.label)
+		}
+
+		// Renewals also go on during a slow call of the user's.
+		sendsAtOnce := s.sends(a.began, min(a.evaluated, s.end(a)), s.locking)
+		isLockCall := s.covers(a.began) && sendsAtOnce && !a.Callback && a != work
+		if isLockCall && !slices.Contains(section.LockCalls, a.label) {
+			section.LockCalls = append(section.LockCalls, a.label)
 		}
 	}
+
+	for _, c := range s.commands {
+		if c.File == trace.ProgramFile && s.locking(c) && !slices.Contains(section.LockLines, c.Line) {
+			section.LockLines = append(section.LockLines, c.Line)
+		}
+	}
+	return section
 }
 
-// named replaces each callback among some calls with the work inside it. The user knows the work of
-// withLock(key, () => collect(id)) by the calls in collect(), and not as the fn() that withLock() awaits.
-func (s *search) named(calls []Site) (named []Site) {
-	for _, call := range calls {
-		work := s.callbacks[call]
-		if work == nil {
-			work = []Site{call}
-		}
-		named = append(named, filter.All(work, func(site Site) bool { return !slices.Contains(named, site) })...)
+// readSource lists the calls under the lock, and gives the calls that messages quote their written names.
+// In a trial, a default import such as db is called __default.
+func (s *search) readSource(r *Result, lock *section, work *span) error {
+	quoted := []*Site{&r.Work}
+	if r.EarlyRead != nil {
+		quoted = append(quoted, &r.EarlyRead.Call)
 	}
-	return named
-}
-
-// callbackWork returns the awaits inside a callback, or nil. It looks into one that is the only one.
-func (s *section) callbackWork(callback *span) (sites []Site) {
-	work := s.workInside(callback)
-	for len(work) == 1 {
-		inner := s.workInside(work[0])
-		if len(inner) == 0 {
-			break
-		}
-		work = inner
+	if r.EarlierWork != nil {
+		quoted = append(quoted, &r.EarlierWork.Site)
+	}
+	for i := range r.Readings {
+		quoted = append(quoted, &r.Readings[i].Site)
 	}
 
-	for _, a := range work {
-		if !slices.Contains(sites, a.site()) {
-			sites = append(sites, a.site())
-		}
+	section := lock.sourceSection(work)
+	if r.Choices.Before { // the work is what precedes the release
+		section.Release = append(section.Release, work.label)
 	}
-	return sites
-}
+	for _, site := range quoted {
+		var label string
+		if a := filter.First(lock.spans, func(a *span) bool { return a.site() == *site }); a != nil {
+			label = a.label
+		}
+		section.Quoted = append(section.Quoted, label)
+	}
 
-// workInside returns the outermost awaits of the work that an await waits for.
-func (s *section) workInside(outer *span) []*span {
-	inside := filter.All(s.spans, func(a *span) bool { return outer.encloses(a) && s.likeness(a) != notWork })
-	return filter.All(inside, func(a *span) bool {
-		return !slices.ContainsFunc(inside, func(parent *span) bool { return parent.encloses(a) })
-	})
+	source, err := s.ReadWork(section)
+	if err != nil {
+		return err
+	}
+	for i, site := range quoted {
+		site.Text = cmp.Or(source.Texts[section.Quoted[i]], site.Text)
+	}
+	r.OwnWork = source.Calls
+	if r.OwnWork == nil && !r.Choices.Before && r.Work.File == trace.ProgramFile {
+		r.OwnWork = []awaitsites.Call{{Line: r.Work.Line, Text: r.Work.Text}} // such as a built-in's sleep
+	}
+	return nil
 }

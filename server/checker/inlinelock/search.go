@@ -50,6 +50,9 @@ type Options struct {
 	Script    bool            // it is the top-level code, which can call work() itself
 	Assumed   map[string]bool // the outcomes of conditions to start with
 	Except    []string        // the keys of locks that have already been found in the function
+
+	// ReadWork returns the result of [awaitsites.ReadWork], which only a program worker can call.
+	ReadWork func(awaitsites.Section) (*awaitsites.Work, error)
 }
 
 // Verdict says what a [Search] found.
@@ -101,25 +104,25 @@ type Result struct {
 
 	// These are set for Found.
 	Work         Site
-	OwnWork      []Site         // the awaits under the lock that are not a part of it, including Work
-	EarlyRead    *EarlyRead     // nil if there is none
-	Value        string         // of the key
-	CallLines    map[string]int // for each key, the line of the entry file that asks for it
-	Nested       *NestedCall    // nil if there is none
-	EarlierWork  *Reading       // if the release does not wait for the work: another call is the work
-	Exclusive    bool           // the rival asked for the key and stayed out
-	Separate     bool           // the call that acquires the lock does not run the work, as a wrapper would
-	Abandoned    bool           // a wrapper awaits its callback, but the callback does not wait for the work
-	Released     bool           // the holder deleted its key
-	NoRelease    bool           // the function leaves the key to expire, or to its caller
-	Others       []string       // the keys of other locks that the function holds at other times
-	TTLSources   []string       // the stand-ins that may decide the TTL
-	Outside      []Site         // what a refused client awaits too, and so was not taken for the work
-	Unawaited    []Site         // calls that may be promises which outlive the lock
-	UnknownCalls []Site         // with Choices.Before: the calls under the lock that may return a promise
-	Uncommitted  *Site          // the await that releases the lock inside a transaction, or nil
-	LostScript   *Site          // a stand-in that was sent as the script that releases the lock, or nil
-	Parallel     *Site          // a Promise.all() that can reject while some of its tasks still run, or nil
+	OwnWork      []awaitsites.Call // the calls under the lock that are not a part of it, whether or not they ran
+	EarlyRead    *EarlyRead        // nil if there is none
+	Value        string            // of the key
+	CallLines    map[string]int    // for each key, the line of the entry file that asks for it
+	Nested       *NestedCall       // nil if there is none
+	EarlierWork  *Reading          // if the release does not wait for the work: another call is the work
+	Exclusive    bool              // the rival asked for the key and stayed out
+	Separate     bool              // the call that acquires the lock does not run the work, as a wrapper would
+	Abandoned    bool              // a wrapper awaits its callback, but the callback does not wait for the work
+	Released     bool              // the holder deleted its key
+	NoRelease    bool              // the function leaves the key to expire, or to its caller
+	Others       []string          // the keys of other locks that the function holds at other times
+	TTLSources   []string          // the stand-ins that may decide the TTL
+	Outside      []Site            // what a refused client awaits too, and so was not taken for the work
+	Unawaited    []Site            // calls that may be promises which outlive the lock
+	UnknownCalls []Site            // with Choices.Before: the calls under the lock that may return a promise
+	Uncommitted  *Site             // the await that releases the lock inside a transaction, or nil
+	LostScript   *Site             // a stand-in that was sent as the script that releases the lock, or nil
+	Parallel     *Site             // a Promise.all() that can reject while some of its tasks still run, or nil
 	Leaks        []Leak
 	SameToken    *Choices        // if the token is made only of stand-ins: the choices under which all clients agree on them
 	OtherBranch  map[string]bool // the outcomes that avoid the branch in which the lock was acquired, or nil
@@ -139,8 +142,6 @@ type search struct {
 	key    string          // the lock's key, once the trials of a lone client are over
 	seen   map[string]bool // the sites that any trial has reached
 	guard  *note           // see [search.noteGuard]
-
-	callbacks map[Site][]Site // see [search.noteCallbacks]
 }
 
 // An attempt is a trial, with the choices that led to it and the lock that it showed.
@@ -157,7 +158,7 @@ type attempt struct {
 // Given a handler that runs SET NX, awaits db.save() and then runs DEL, it first plays solo trials until
 // one gets through all three. It then makes db.save() the work, and plays a trial with a rival.
 func Search(play Player, o Options) (*Result, error) {
-	s := &search{Options: o, play: play, seen: make(map[string]bool), callbacks: make(map[Site][]Site)}
+	s := &search{Options: o, play: play, seen: make(map[string]bool)}
 	solo, err := s.explore()
 	if err != nil {
 		return nil, err
@@ -274,7 +275,6 @@ func (s *search) try(c Choices, alone bool) (*attempt, error) {
 	if h != nil {
 		a.section = newSection(a.holder, h)
 		a.candidates, a.kind = a.section.candidates()
-		s.noteCallbacks(a.section)
 	}
 	return a, err
 }

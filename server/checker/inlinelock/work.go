@@ -110,24 +110,6 @@ func (s *section) importedService() *span {
 	})
 }
 
-// ownWork returns, in order, the awaits under the lock that are not a part of it: the work, the others in
-// its function, and those that wait for a missing service. An await beside the work counts whether its
-// package is installed or missing, so that the editor and the command name the same calls.
-func (s *section) ownWork(work *span) []Site {
-	candidates, kind := s.candidates()
-
-	var found []Site
-	for _, a := range s.spans {
-		waits := !a.Returned || a.value == promiseValue
-		besideWork := a.Function == work.Function && waits && s.likeness(a) != notWork
-		callsMissingService := kind == external && slices.Contains(candidates, a)
-		if (a == work || besideWork || callsMissingService) && !slices.Contains(found, a.site()) {
-			found = append(found, a.site())
-		}
-	}
-	return found
-}
-
 // onlySleeps reports whether an await waits for a timer, and for neither a service nor Redis.
 func (s *section) onlySleeps(a *span) bool {
 	callsService := s.noted(awaitsites.Called, a.began, a.settled) || s.waitsForStandIn(a.began, a.settled)

@@ -100,15 +100,18 @@ var table = []requirement{
 }
 
 // FindingIDs lists every id that a finding can have.
-var FindingIDs = append(slices.Clone(requirements.All), requirements.NeverAcquires)
+var FindingIDs = append(slices.Clone(requirements.All), requirements.NeverAcquires, requirements.ReadBeforeLock)
 
 // requirementOf returns the entry of id, or the zero entry if there is none.
 func requirementOf(id requirements.ID) requirement {
 	if i := slices.Index(requirements.All, id); i >= 0 {
 		return table[i]
 	}
-	if id == requirements.NeverAcquires {
+	switch id {
+	case requirements.NeverAcquires:
 		return requirement{id: id, severity: Error, lesson: "the-first-lock"}
+	case requirements.ReadBeforeLock:
+		return requirement{id: id, severity: Warning, lesson: "locks-and-idempotency"}
 	}
 	return requirement{}
 }

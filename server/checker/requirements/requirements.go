@@ -33,6 +33,8 @@ const (
 
 	// NeverAcquires is a precondition of all the others, so a report has it only as a finding.
 	NeverAcquires ID = "never-acquires"
+	// ReadBeforeLock is about the code around the lock. No probe tests it, so it too is only ever a finding.
+	ReadBeforeLock ID = "read-before-lock"
 )
 
 // All lists every requirement that has probes, in the order of a report.

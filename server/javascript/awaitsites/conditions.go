@@ -126,7 +126,7 @@ func (m *marker) branch(n *ast.IfStatement, ancestors []any) Condition {
 	c.Guard = true
 	c.Usual = elseGivesUp
 	c.Wary = thenGivesUp
-	_, c.Throws = exit.(*ast.ThrowStatement)
+	c.Throws = aborts(exit)
 	if !continues(exit) {
 		c.Loop = m.openLoop(ancestors)
 	}
@@ -141,11 +141,10 @@ func inCatch(ancestors []any) bool {
 	})
 }
 
-// givesUp reports whether an arm of an if statement, which may be nil, throws, or leaves after doing little.
+// givesUp reports whether an arm of an if statement, which may be nil, aborts, or leaves after doing little.
 func givesUp(arm ast.Statement) bool {
 	exit := ending(arm)
-	_, throws := exit.(*ast.ThrowStatement)
-	return throws || (exit != nil && weight(arm) <= maxGuardWeight)
+	return aborts(exit) || (exit != nil && weight(arm) <= maxGuardWeight)
 }
 
 // openLoop identifies the innermost loop if it is a while loop or a for loop without a test. Otherwise it

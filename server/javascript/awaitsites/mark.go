@@ -29,8 +29,30 @@ type marker struct {
 	handled map[ast.Expression]bool // the parts of conditions that already have sites
 	twins   map[twinKey][]string    // the labels of the awaits that have the same expression
 	ids     map[any]int             // see [marker.id]
+	nodes   map[string]siteNode     // by label; nil except in [ReadWork]
 
 	hasCopies bool // see [marker.markCopies]
+}
+
+func newMarker(locate syntax.Locator) *marker {
+	return &marker{
+		Table:      Table{Awaits: make(map[string]*Await), Conditions: make(map[string]*Condition)},
+		locate:     locate,
+		awaits:     labeler{},
+		calls:      labeler{},
+		conditions: labeler{},
+		handled:    make(map[ast.Expression]bool),
+		twins:      make(map[twinKey][]string),
+		ids:        make(map[any]int),
+	}
+}
+
+// add records a site, whose expression has these ancestors.
+func (m *marker) add(label string, site *Await, e ast.Expression, ancestors []any) {
+	m.Awaits[label] = site
+	if m.nodes != nil {
+		m.nodes[label] = siteNode{e, slices.Clone(ancestors)}
+	}
 }
 
 type twinKey struct {
@@ -48,16 +70,7 @@ type twinKey struct {
 // statements are the top-level statements that will run, and written are all that the file has. Functions
 // in the others are kept, so that a driver can call them.
 func Mark(statements *[]ast.Statement, written []ast.Statement, locate syntax.Locator) *Table {
-	m := &marker{
-		Table:      Table{Awaits: make(map[string]*Await), Conditions: make(map[string]*Condition)},
-		locate:     locate,
-		awaits:     labeler{},
-		calls:      labeler{},
-		conditions: labeler{},
-		handled:    make(map[ast.Expression]bool),
-		twins:      make(map[twinKey][]string),
-		ids:        make(map[any]int),
-	}
+	m := newMarker(locate)
 	for _, c := range findClosures(written, locate) {
 		m.edits = append(m.edits, c.exposure(statements))
 	}
@@ -152,14 +165,15 @@ func callsParameter(e ast.Expression, ancestors []any) bool {
 		return false
 	}
 	callee, ok := call.Callee.(*ast.Identifier)
-	if !ok {
-		return false
-	}
+	return ok && isParameter(callee.Name.String(), ancestors)
+}
 
-	isCallee := func(b *ast.Binding) bool { return syntax.LastName(b.Target) == callee.Name.String() }
+// isParameter reports whether a function among some ancestors has a parameter with a name.
+func isParameter(name string, ancestors []any) bool {
+	hasName := func(b *ast.Binding) bool { return name != "" && syntax.LastName(b.Target) == name }
 	return slices.ContainsFunc(ancestors, func(node any) bool {
 		params, _ := syntax.Function(node)
-		return params != nil && slices.ContainsFunc(params.List, isCallee)
+		return params != nil && slices.ContainsFunc(params.List, hasName)
 	})
 }
 
@@ -231,7 +245,7 @@ func (m *marker) await(slot *ast.Expression, at file.Idx, ancestors []any, retur
 	}
 	m.readContext(site, ancestors)
 	label := m.awaits.next(place)
-	m.Awaits[label] = site
+	m.add(label, site, *slot, ancestors)
 
 	if _, isCall := syntax.Bare(*slot).(*ast.CallExpression); isCall && place.File == trace.ProgramFile {
 		key := twinKey{fingerprint: fingerprint(*slot)}
@@ -273,7 +287,7 @@ func (m *marker) plain(slot *ast.Expression, ancestors []any) *Await {
 		return nil
 	}
 	label := m.calls.next(place) + plainSuffix
-	m.Awaits[label] = &Await{Place: place, Text: text, Returned: true, Plain: true}
+	m.add(label, &Await{Place: place, Text: text, Returned: true, Plain: true}, *slot, ancestors)
 	m.edits = append(m.edits, func() {
 		*slot = &ast.ConditionalExpression{
 			Test:       hook("begin", at, stringAt(at, label)),

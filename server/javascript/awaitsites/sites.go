@@ -77,7 +77,7 @@ type Condition struct {
 
 	Exits      bool `json:",omitempty"` // it is a part of a test that may leave the function or the loop
 	Guard      bool `json:",omitempty"` // any outcome but the usual one leaves the function or the loop
-	Throws     bool `json:",omitempty"` // it leaves with an error
+	Throws     bool `json:",omitempty"` // it leaves with an error, or ends the process
 	Default    bool `json:",omitempty"` // it only chooses between a value and its default
 	Connection bool `json:",omitempty"` // it mentions the state of a connection
 	InCatch    bool `json:",omitempty"` // it is a test of an if or a switch statement in a catch block

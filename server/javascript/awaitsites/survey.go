@@ -25,6 +25,7 @@ const maxRouteBytes = 60
 type Function struct {
 	Label  string      `json:",omitempty"`
 	Line   int         `json:",omitempty"` // the line of its parameters
+	End    int         `json:",omitempty"` // the line of its last call
 	Name   string      `json:",omitempty"` // its name, or else the call that it is passed to
 	Parent string      `json:",omitempty"` // the label of the function around it
 	Params []Parameter `json:",omitempty"`
@@ -33,6 +34,7 @@ type Function struct {
 	Through []string `json:",omitempty"`
 
 	Attempts int `json:",omitempty"` // the calls in its own body that may acquire a lock
+	Looped   int `json:",omitempty"` // the line of such a call in a loop over a collection, or 0
 
 	Spawns int `json:",omitempty"` // the line of an async function that it calls in place without await, or 0
 
@@ -79,13 +81,55 @@ func Survey(statements []ast.Statement, locate syntax.Locator) (found []Function
 
 	for _, c := range closures {
 		if listed[c] && len(found) < maxFunctions {
-			found = append(found, g.describe(c, closures))
+			f := g.describe(c, closures)
+			f.End = lastLine(c.literal, locate)
+			f.Looped = loopedAttempt(c.literal, locate)
+			found = append(found, f)
 		}
 	}
 	if script := g.reach(scriptAwaits(statements, locate)); script.mayLock() {
-		found = append(found, Function{Locks: true, Likely: script.acquires})
+		found = append(found, Function{Locks: true, Likely: script.acquires, Looped: loopedAttempt(statements, locate)})
 	}
 	return found
+}
+
+// lastLine returns the last line of the entry file on which some code makes a call, or 0.
+func lastLine(code any, locate syntax.Locator) (last int) {
+	syntax.WalkPost(code, func(node any) {
+		if call, ok := node.(*ast.CallExpression); ok {
+			_, line := locate(call.LeftParenthesis)
+			last = max(last, line)
+		}
+	})
+	return last
+}
+
+// loopedAttempt returns the first line of the entry file on which some code may acquire a lock for each
+// item of a collection, or 0.
+func loopedAttempt(code any, locate syntax.Locator) (first int) {
+	syntax.WalkWithAncestors(code, func(node any, ancestors []any) {
+		call, ok := node.(*ast.CallExpression)
+		if first > 0 || !ok || !isAttempt(call) || !slices.ContainsFunc(ancestors, iterates) {
+			return
+		}
+		if name, line := locate(call.LeftParenthesis); name == trace.ProgramFile {
+			first = line
+		}
+	})
+	return first
+}
+
+// iterates reports whether a node runs its body or its callback for each item of a collection.
+func iterates(node any) bool {
+	switch n := node.(type) {
+	case *ast.ForOfStatement, *ast.ForInStatement:
+		return true
+	case *ast.ForStatement:
+		return slices.Contains(syntax.Names(n.Test), "length")
+	case *ast.CallExpression:
+		return syntax.LastName(n.Callee) == "forEach" || syntax.LastName(n.Callee) == "map"
+	}
+	return false
 }
 
 // describe summarizes one of the closures. The signs of all of them must have been set.

@@ -82,12 +82,25 @@ func ending(statement ast.Statement) ast.Statement {
 	switch n := statement.(type) {
 	case *ast.ReturnStatement, *ast.ThrowStatement, *ast.BranchStatement:
 		return n
+	case *ast.ExpressionStatement:
+		if syntax.Describe(n.Expression) == "process.exit()" {
+			return n
+		}
 	case *ast.BlockStatement:
 		if len(n.List) > 0 {
 			return ending(n.List[len(n.List)-1])
 		}
 	}
 	return nil
+}
+
+// aborts reports whether a result of [ending] throws or ends the process.
+func aborts(exit ast.Statement) bool {
+	switch exit.(type) {
+	case *ast.ThrowStatement, *ast.ExpressionStatement:
+		return true
+	}
+	return false
 }
 
 func continues(statement ast.Statement) bool {

@@ -82,6 +82,9 @@ type Bundle struct {
 
 	// Outline asks for a run that describes the program instead of running it.
 	Outline bool `json:"outline,omitempty"`
+	// Section limits the outline to the work in one section of the entry file. It is a JSON value, which
+	// package awaitsites defines.
+	Section string `json:"section,omitempty"`
 }
 
 // UsesStandIns reports whether a module that is missing or fails to load gets a stand-in.

@@ -40,6 +40,7 @@ type Outline struct {
 	Closed    bool       `json:",omitempty"` // it has exports, and none of them is an object through which to reach its state
 
 	Inline []awaitsites.Function `json:",omitempty"` // the functions that may hold a lock of their own
+	Work   *awaitsites.Work      `json:",omitempty"` // if a section was asked for; the other fields are then empty
 }
 
 // maxDecoded bounds the JSON of an outline.
