@@ -15,10 +15,11 @@ const twoKeys = "testdata/cases/double-charge/two-keys.js"
 
 func TestCheckSaysWhatAPassTested(t *testing.T) {
 	t.Parallel()
-	const want = twoKeys + `: The lock passed when called on line 31.
-  Key: lock:invoice:{req.params.id}, with a TTL of 30 s. Only requests that compute the same key exclude each other.
+	const want = twoKeys + `: The lock passed when called on lines 31 and 38.
+  Key on line 31: lock:invoice:{req.params.id}, with a TTL of 30 s.
+  Key on line 38: lock:order:A7, with a TTL of 30 s.
+  Only requests that compute the same key exclude each other.
   Not checked:
-    the call of withLock() on line 38, with the key ` + "`lock:order:${invoice.orderId}`" + `
     the work on lines 23, 25 and 26: db.getInvoice(), provider.charge(), db.markPaid()
     whether the TTL covers work that takes longer than 200 ms
   Work can still run twice, for example after a read before locking, a retry or a pause longer than 30 s.
@@ -26,7 +27,6 @@ func TestCheckSaysWhatAPassTested(t *testing.T) {
 
 Lockstep tests only some call patterns and faults, so a lock that passes can still be broken in ordinary use.
 `
-	// A call that never ran changes no exit status, even with --strict.
 	if got := checkOutput(t, exitOK, twoKeys, "--strict"); got != want {
 		t.Errorf("got:\n%s\nwant:\n%s", got, want)
 	}
@@ -41,9 +41,7 @@ func TestCheckJSONSaysWhatAPassTested(t *testing.T) {
 	for name, field := range map[string]struct{ got, want any }{
 		"tested_calls": {got.TestedCalls, []checkreport.TestedCall{
 			{Position: line(31), Caller: filecheck.ByProgram, Key: "lock:invoice:{req.params.id}", TTL: 30 * trace.Second},
-		}},
-		"unrun_calls": {got.UnrunCalls, []checkreport.UnrunCall{
-			{Position: line(38), Function: "withLock()", Key: "`lock:order:${invoice.orderId}`"},
+			{Position: line(38), Caller: filecheck.ByProgram, Key: "lock:order:A7", TTL: 30 * trace.Second},
 		}},
 		"work": {got.Work, []checkreport.Work{
 			{Position: line(23), Function: "db.getInvoice()"},

@@ -51,10 +51,10 @@ func TestADrivenRunKeepsItsEvents(t *testing.T) {
 	}
 }
 
-func TestCheckSaysThatOnlyTheLockPassed(t *testing.T) {
+func TestCheckWarnsOfAReadBeforeTheLock(t *testing.T) {
 	expectOutput(t, []string{"check", "--strict", readFirst}, exitOK,
-		"read-first.js:12: note: db.query() runs before the lock is acquired, and its result decides the condition at line 13.",
-		"read-first.js: The lock passed when called on line ",
+		"read-first.js:12: warning: A read before the lock may let the work run twice (read-before-lock)",
+		"db.query() runs before the lock is acquired, and its result decides the condition at line 13.",
 		"with a TTL of 10 s that is renewed.",
 		"Not checked: the work on lines 20 and 21: stripe.paymentIntents.create(), db.query()\n",
 		"Work can still run twice, for example after a read before locking",

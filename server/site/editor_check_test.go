@@ -131,7 +131,7 @@ async function withLock(key, fn) {
   }
 }
 export async function pay(req) { await withLock("invoice:" + req.params.id, () => payments.create()); }
-export async function cron(order) { await withLock("order:" + order.id, () => payments.create()); }`
+export async function cron() { for (const id of await redis.smembers("due")) await withLock("order:" + id, () => payments.create()); }`
 
 	report := submit(t, newCheckingSite(t), "/en/check", programRequest{Source: new(source)}, http.StatusOK).Check
 	if report == nil || report.Pass == nil {
@@ -139,10 +139,10 @@ export async function cron(order) { await withLock("order:" + order.id, () => pa
 	}
 	got := slices.Concat([]string{report.Headline, report.Summary}, report.Pass.Keys, report.Pass.Unchecked, []string{report.Guide})
 	want := []string{
-		"The lock passed when called on line 10.",
+		"No bug was found in the lock when called on line 10, but the check is incomplete.",
 		"",
 		"Key: invoice:{req.params.id}, with a TTL of 5 s. Only requests that compute the same key exclude each other.",
-		`the call of withLock() on line 11, with the key "order:" + order.id`,
+		`the call of withLock() on line 11, with the key "order:" + id`,
 		"the work on line 10: payments.create()",
 		"whether the TTL covers work that takes longer than 200 ms",
 		"locks-and-idempotency#charged-twice",

@@ -159,7 +159,7 @@ export async function bill(id) {
 	p.waitText("#check-unchecked", "the work on line 8: payments.create()")
 	p.waitText("#check-keys", "Key: lock, with a TTL of 5 s.")
 	p.wait(`document.querySelector("#check-guide:not([hidden]) a[href='lesson/locks-and-idempotency#charged-twice']") !== null`)
-	p.waitText("#check-notes", "db.isDone() runs before the lock is acquired")
+	p.waitText("#check-findings", "db.isDone() runs before the lock is acquired")
 	p.waitText("#check-passed", "200 ms of work")
 	p.wait(`document.querySelector("#check-limits a[href='lesson/locks-and-idempotency']") !== null`)
 	p.waitText("[data-part=verdict]", "Mutual exclusion held")

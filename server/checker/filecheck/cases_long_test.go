@@ -86,3 +86,52 @@ func TestRewritesKeepTheVerdict(t *testing.T) {
 		}
 	}
 }
+
+// caller matches the function that ends a case. Its body needs only an id.
+var caller = regexp.MustCompile(`(?s)export async function sendInvoice\(id\) \{\n(.*)\}\n$`)
+
+// callerRewrites put the body of a [caller] where a driver may not reach it. BODY stands for that body.
+var callerRewrites = []struct {
+	name, code string
+	reachable  bool // the check needs no guess to run the body
+}{
+	{"a usage message", "const id = process.argv[2];\nif (!id) {\n  console.error('usage');\n  process.exit(2);\n}\nBODY", true},
+	{"a required variable", "const id = process.env.INVOICE_ID;\nif (!id) process.exit(2);\nBODY", true},
+	{"a second caller", "export async function send(id) {\nBODY}\nexport async function resend(id) {\nBODY}", true},
+	{"a caller of the caller", "async function send(id) {\nBODY}\nexport async function handle(req) {\n  await send(req.id);\n}", true},
+	{"a loop over the arguments", "for (const id of process.argv.slice(2)) {\nBODY}", false},
+	{"a loop over a set", "export async function sendAll() {\nfor (const id of await redis.smembers('due')) {\nBODY}\n}", false},
+	{"a loop over a list", "export const due = [];\nexport async function flush() {\nfor (const id of due.splice(0)) {\nBODY}\n}", false},
+	{"a lookup", "export const accounts = new Map();\nexport async function send(name) {\nconst id = accounts.get(name).id;\nBODY}", false},
+}
+
+// A rewrite never turns a broken lock into a pass, or a correct one into an error.
+func TestRewritesOfACallerKeepTheVerdict(t *testing.T) {
+	for _, c := range cases {
+		if !caller.MatchString(caseFiles()[c.file]) {
+			continue
+		}
+		for _, r := range callerRewrites {
+			t.Run(c.name()+"/"+r.name, func(t *testing.T) {
+				t.Parallel()
+				outcome, err := c.run(t, func(source string) string {
+					body := caller.FindStringSubmatch(source)[1]
+					return caller.ReplaceAllLiteralString(source, strings.ReplaceAll(r.code, "BODY", body))
+				})
+				if err != nil {
+					t.Fatalf("refused: %s", explain(err))
+				}
+
+				got, _, _ := strings.Cut(errorsOf(outcome.Report), " ")
+				missed := got == "" && slices.ContainsFunc(outcome.Scope.Unrun, func(call UnrunCall) bool { return call.GivesKey })
+				isJudged := r.reachable || c.want == string(requirements.TTLCoversWork) // a constant TTL needs no caller
+				if missed && isJudged {
+					t.Errorf("these calls never ran: %+v", outcome.Scope.Unrun)
+				}
+				if !missed && got != c.want {
+					t.Errorf("got %q, want %q", got, c.want)
+				}
+			})
+		}
+	}
+}

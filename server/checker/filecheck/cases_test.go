@@ -62,6 +62,10 @@ var cases = []lockCase{
 	{file: "comment-changes-verdict.js", want: "mutual-exclusion 2"},
 	{file: "renamed-release.js", want: "owner-only-release 2"},
 	{file: "unusual-names.js", want: "owner-only-release 2"},
+	{file: "invoice-tests-result.js"},
+	{file: "invoice-ignores-result.js", want: "mutual-exclusion"},
+	{file: "invoice-long-ttl.js"},
+	{file: "invoice-short-ttl.js", want: "ttl-covers-work"},
 }
 
 func (c lockCase) name() string {

@@ -67,7 +67,7 @@ func check(t *testing.T, job Job) (*Outcome, error) {
 	ids := slices.Clone(r.Passed)
 	var texts []lockcheck.Text
 	for _, f := range r.Findings {
-		if texts = append(texts, f.Story); f.ID != requirements.NeverAcquires && !slices.Contains(ids[len(r.Passed):], f.ID) {
+		if texts = append(texts, f.Story); f.ID.Valid() && !slices.Contains(ids[len(r.Passed):], f.ID) {
 			ids = append(ids, f.ID)
 		}
 	}
