@@ -146,7 +146,7 @@ func TestEditorSpeaksOfTheLockOfAService(t *testing.T) {
 import { db, payments } from "services";
 const redis = new Redis();
 export async function bill(id) {
-  if (await db.isDone(id)) return;
+  // BEFORE
   const token = crypto.randomUUID();
   if (!await redis.set("lock", token, "PX", 5000, "NX")) return;
   try { await payments.create(id); } finally {
@@ -159,11 +159,14 @@ export async function bill(id) {
 	p.waitText("#check-unchecked", "the work on line 8: payments.create()")
 	p.waitText("#check-keys", "Key: lock, with a TTL of 5 s.")
 	p.wait(`document.querySelector("#check-guide:not([hidden]) a[href='lesson/locks-and-idempotency#charged-twice']") !== null`)
-	p.waitText("#check-findings", "db.isDone() runs before the lock is acquired")
 	p.waitText("#check-passed", "200 ms of work")
 	p.wait(`document.querySelector("#check-limits a[href='lesson/locks-and-idempotency']") !== null`)
 	p.waitText("[data-part=verdict]", "Mutual exclusion held")
 	p.waitText("[data-part=stage]", "test-resource")
+
+	p.checkLock(strings.Replace(service, "// BEFORE", "if (await db.isDone(id)) return;", 1))
+	p.waitText("#check-findings", "db.isDone() runs before the lock is acquired")
+	p.waitText("#check-status", "No errors, but read the warnings.")
 
 	// A program that calls work() itself has the invoice again.
 	p.run(unlockedSource)

@@ -25,7 +25,7 @@ func (c *checker) checkOtherEntries(plan *drivergen.Plan, marks []coverage.Mark,
 	for _, entry := range entries {
 		checked := len(entry.Paths) > 0
 		for _, result := range entry.Paths {
-			added, err := c.addPath(o, &Path{Result: result})
+			added, err := c.addPath(o, &Path{Result: result}, keepsPasses)
 			if err != nil {
 				return nil, err
 			}
@@ -57,7 +57,7 @@ func (c *checker) checkOtherCallers(plan *drivergen.Plan, calls []coverage.LockC
 			return err
 		}
 		for _, result := range paths {
-			if _, err := c.addPath(o, &Path{Result: result}); err != nil {
+			if _, err := c.addPath(o, &Path{Result: result}, keepsVerdict); err != nil {
 				return err
 			}
 		}
@@ -80,7 +80,8 @@ func noteUnrunEntries(entries []drivergen.Entry, marks []coverage.Mark, o *Outco
 }
 
 // addPath checks one more path, and reports whether it got a verdict. Otherwise the outcome is unchanged.
-func (c *checker) addPath(o *Outcome, p *Path) (bool, error) {
+// A path that finds nothing new is added only if isWorthIt accepts the report that it leads to.
+func (c *checker) addPath(o *Outcome, p *Path, isWorthIt func(before, after *lockcheck.Report) bool) (bool, error) {
 	perPath := c.runs / len(o.Paths)
 	if c.runs+2*perPath > c.budget { // the check has further uses for its runs
 		return false, nil
@@ -93,15 +94,23 @@ func (c *checker) addPath(o *Outcome, p *Path) (bool, error) {
 		return false, err
 	}
 
-	// A path that finds nothing new must not cost the other paths their passes.
 	merged := merge([]*lockcheck.Report{o.Report, r})
-	if len(merged.Findings) == len(o.Report.Findings) && countUnchecked(merged) > countUnchecked(o.Report) {
+	if len(merged.Findings) == len(o.Report.Findings) && !isWorthIt(o.Report, merged) {
 		return false, nil
 	}
 	o.Paths = append(o.Paths, p)
 	o.Report = merged
 	return true, nil
 }
+
+// keepsPasses reports whether a path costs the others none of their passes.
+func keepsPasses(before, after *lockcheck.Report) bool {
+	return countUnchecked(after) <= countUnchecked(before)
+}
+
+// keepsVerdict reports whether some requirement still passes. That is enough for a caller's path, because
+// the file does not pass without it.
+func keepsVerdict(_, after *lockcheck.Report) bool { return len(after.Passed) > len(after.Trivial) }
 
 // countUnchecked counts the requirements that apply and were not checked.
 func countUnchecked(r *lockcheck.Report) int {

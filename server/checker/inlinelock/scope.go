@@ -65,16 +65,16 @@ func (s *section) sourceSection(work *span) awaitsites.Section {
 		Work:        labels(append(around, work)),
 	}
 	for _, a := range s.spans {
-		if a.File != trace.ProgramFile {
+		if a.File != trace.ProgramFile || a.Callback || !s.covers(a.began) {
 			continue
 		}
-		if s.release != nil && a.began > work.began && a.during(s.release.sent) && !a.Callback {
+
+		// A slow call of the user's may be under way during a renewal or the release too.
+		sendsAtOnce := s.sends(a.began, min(a.evaluated, s.end(a)), s.locking)
+		if (sendsAtOnce || a.InFinally) && a.began > work.began && a.during(s.until()) {
 			section.Release = append(section.Release, a.label)
 		}
-
-		// Renewals also go on during a slow call of the user's.
-		sendsAtOnce := s.sends(a.began, min(a.evaluated, s.end(a)), s.locking)
-		isLockCall := s.covers(a.began) && sendsAtOnce && !a.Callback && a != work
+		isLockCall := sendsAtOnce && a != work
 		if isLockCall && !slices.Contains(section.LockCalls, a.label) {
 			section.LockCalls = append(section.LockCalls, a.label)
 		}

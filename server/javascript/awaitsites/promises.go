@@ -17,10 +17,11 @@ import (
 type promiseFlow struct {
 	uses      map[string][]siteNode // the identifiers, by name
 	functions map[string][]ast.Expression
+	lock      []siteNode // the awaits that acquire and release
 }
 
-func newPromiseFlow(statements []ast.Statement, graph *syntax.Graph) promiseFlow {
-	flow := promiseFlow{uses: make(map[string][]siteNode), functions: graph.Functions}
+func newPromiseFlow(statements []ast.Statement, graph *syntax.Graph, lock []siteNode) promiseFlow {
+	flow := promiseFlow{uses: make(map[string][]siteNode), functions: graph.Functions, lock: lock}
 	syntax.WalkWithAncestors(statements, func(node any, ancestors []any) {
 		if name, ok := node.(*ast.Identifier); ok {
 			flow.uses[name.Name.String()] = append(flow.uses[name.Name.String()], siteNode{name, slices.Clone(ancestors)})
@@ -72,8 +73,13 @@ func (s promiseSearch) awaits(value any, ancestors []any) bool {
 		name, _ := syntax.Definition(n.Function)
 		return s.awaitsVariables([]string{name}, n, outer)
 	case *ast.DotExpression: // as in charge.then(), or in charges.map()
-		_, isCalled := outer[len(outer)-1].(*ast.CallExpression)
-		return isCalled && s.awaits(n, outer)
+		call, isCalled := outer[len(outer)-1].(*ast.CallExpression)
+		if !isCalled || call.Callee != n {
+			return false
+		}
+		chained, _ := syntax.Chained(call)
+		keepsPromise := chained != "" || slices.Contains(valueMethods(), syntax.LastName(n))
+		return keepsPromise && s.awaits(n, outer)
 	case *ast.CallExpression:
 		return s.awaitsThrough(n, value, outer)
 	case *ast.ConditionalExpression:
@@ -96,6 +102,11 @@ func (s promiseSearch) awaitsFunction(ancestors []any) bool {
 
 // awaitsThrough is like [promiseSearch.awaits], for the callee or an argument of a call.
 func (s promiseSearch) awaitsThrough(call *ast.CallExpression, value any, ancestors []any) bool {
+	// In acquire().then(work).finally(release), the lock waits for the work even if nothing awaits the chain.
+	chained, _ := syntax.Chained(call)
+	if chained != "" && slices.ContainsFunc(s.lock, func(site siteNode) bool { return site.isIn(call) }) {
+		return true
+	}
 	if value == any(call.Callee) {
 		return s.awaits(call, ancestors)
 	}

@@ -97,15 +97,14 @@ func ReadWork(statements []ast.Statement, source Source, section Section) *Work 
 	m.nodes = make(map[string]siteNode)
 	syntax.WalkWithAncestors(statements, m.visit)
 
-	graph := syntax.NewGraph(statements)
 	r := &workReader{
 		Source:   source,
 		section:  section,
 		sites:    m.nodes,
-		graph:    graph,
+		graph:    syntax.NewGraph(statements),
 		builtIns: findBuiltIns(statements, source.HasGlobal),
-		promises: newPromiseFlow(statements, graph),
 	}
+	r.promises = newPromiseFlow(statements, r.graph, slices.Concat(r.nodesExcept(section.Acquisition, section.Work), r.releases()))
 	syntax.WalkWithAncestors(statements, func(node any, ancestors []any) {
 		if call, ok := node.(*ast.CallExpression); ok && source.Line(call.LeftParenthesis) > 0 {
 			r.calls = append(r.calls, sourceCall{call, slices.Clone(ancestors)})
@@ -132,6 +131,16 @@ func (r *workReader) nodes(labels []string) (nodes []siteNode) {
 	return nodes
 }
 
+// nodesExcept is like [workReader.nodes], without the labels of another list.
+func (r *workReader) nodesExcept(labels, others []string) []siteNode {
+	return r.nodes(filter.All(labels, func(label string) bool { return !slices.Contains(others, label) }))
+}
+
+// releases returns the awaits that released the lock in the trial.
+func (r *workReader) releases() []siteNode {
+	return r.nodesExcept(r.section.Release, r.section.Acquisition)
+}
+
 // list returns the section's calls. The lock is held either by a function of the file, from one of its
 // awaits to another, or by a wrapper such as redlock.using(), during a callback.
 func (r *workReader) list() []Call {
@@ -139,34 +148,25 @@ func (r *workReader) list() []Call {
 	if len(stack) == 0 {
 		return nil
 	}
-	work := stack[len(stack)-1]
-	wrappers := r.nodes(filter.All(r.section.Work, func(label string) bool { return slices.Contains(r.section.Acquisition, label) }))
-	inCallbacks := r.inCallbacks(wrappers)
+	isWrapper := func(label string) bool { return slices.Contains(r.section.Acquisition, label) }
+	inCallbacks := r.inCallbacks(r.nodes(filter.All(r.section.Work, isWrapper)))
+
+	acquisitions := r.nodesExcept(r.section.Acquisition, r.section.Work)
+	if len(acquisitions) == 0 && inCallbacks == nil {
+		return r.inFunction(stack[len(stack)-1].function()) // the callback got to the lock in some other way
+	}
+	if len(acquisitions) == 0 {
+		return inCallbacks
+	}
 
 	var calls []Call
-	if acquisition, found := r.acquisition(); found {
-		for _, call := range r.inHolder(acquisition, stack) {
-			// The user knows the work of withLock(key, fn) by the calls in fn.
-			if len(inCallbacks) == 0 || !callsParameter(call.CallExpression, call.ancestors) {
-				calls = append(calls, r.describe(call, acquisition.function()))
-			}
+	for _, call := range r.inHolder(acquisitions[0], stack) {
+		// The user knows the work of withLock(key, fn) by the calls in fn.
+		if inCallbacks == nil || !callsParameter(call.CallExpression, call.ancestors) {
+			calls = append(calls, r.describe(call, acquisitions[0].function()))
 		}
 	}
-	calls = append(calls, inCallbacks...)
-
-	if calls == nil && !r.isLockSite(work.expression) {
-		return r.inFunction(work.function()) // the callback got to the lock in some other way
-	}
-	return calls
-}
-
-// acquisition returns the await that ended with the lock held, if the entry file has one.
-func (r *workReader) acquisition() (siteNode, bool) {
-	ended := r.nodes(filter.All(r.section.Acquisition, func(label string) bool { return !slices.Contains(r.section.Work, label) }))
-	if len(ended) == 0 {
-		return siteNode{}, false
-	}
-	return ended[0], true
+	return append(calls, inCallbacks...)
 }
 
 // inHolder returns the calls of the function that awaits the acquisition, from there to its release.
@@ -216,8 +216,7 @@ func (r *workReader) end(holder any) (end file.Idx, releases bool) {
 
 // isRelease reports whether an expression is the same as one that released the lock in the trial.
 func (r *workReader) isRelease(e ast.Expression) bool {
-	ended := filter.All(r.section.Release, func(label string) bool { return !slices.Contains(r.section.Acquisition, label) })
-	return slices.ContainsFunc(r.nodes(ended), func(release siteNode) bool {
+	return slices.ContainsFunc(r.releases(), func(release siteNode) bool {
 		released := syntax.Bare(release.expression)
 		return syntax.Describe(released) == syntax.Describe(e) && fingerprint(released) == fingerprint(e)
 	})
@@ -263,7 +262,7 @@ func (r *workReader) inCallbacks(wrappers []siteNode) []Call {
 		}
 
 		var calls []Call
-		for _, argument := range call.ArgumentList {
+		for _, argument := range withProperties(call.ArgumentList) {
 			if function := r.definition(argument, wrapper.ancestors); function != nil {
 				calls = append(calls, r.inFunction(function)...)
 			}
@@ -273,6 +272,21 @@ func (r *workReader) inCallbacks(wrappers []siteNode) []Call {
 		}
 	}
 	return nil
+}
+
+// withProperties adds the values of the object literals among some arguments.
+func withProperties(arguments []ast.Expression) (values []ast.Expression) {
+	for _, argument := range arguments {
+		values = append(values, argument)
+		if object, ok := argument.(*ast.ObjectLiteral); ok {
+			for _, property := range object.Value {
+				if _, value := syntax.Definition(property); value != nil {
+					values = append(values, value)
+				}
+			}
+		}
+	}
+	return values
 }
 
 // definition returns the function that an expression is or names, or nil if the file has not just one.

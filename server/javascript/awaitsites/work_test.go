@@ -42,6 +42,7 @@ func TestReadWorkListsTheCallsUnderALock(t *testing.T) {
 		{"a promise in a returned object", "return { receipt: pay(id) };", "!pay()"},
 		{"a promise that is awaited later", "const paid = pay(id); await paid;", "pay()"},
 		{"a promise that is only passed on", "const order = db.find(id); await pay(order);", "!db.find() pay()"},
+		{"a promise that is taken for its value", "const order = db.find(id); await order.save(order.total);", "!db.find() order.save()"},
 		{"a list of promises", "const all = []; all.push(pay(id)); await Promise.all(all);", "pay()"},
 		{"an awaited map", "await Promise.all(id.items.map((item) => pay(item)));", "pay()"},
 		{"a forEach", "id.items.forEach(async (item) => { await pay(item); });", "!pay()"},
@@ -75,6 +76,7 @@ func TestReadWorkLooksIntoAWrappersCallback(t *testing.T) {
 	for _, tt := range []struct{ name, callback, want string }{
 		{"only a call without await", "async () => { pay(id); }", "!pay()"},
 		{"a last call without await", "async () => { await pay(id); db.markPaid(id); }", "pay() !db.markPaid()"},
+		{"an option", "{ task: async () => { pay(id); } }", "!pay()"},
 		{"a function of the file", "collect", "db.find() !pay()"},
 		{"a call of such a function", "() => collect(id)", "db.find() !pay()"},
 		{"such a call without await", "() => { collect(id); }", "!collect()"},
@@ -92,5 +94,17 @@ export async function job(id) { await withLock(id, ` + tt.callback + `); }`
 				t.Errorf("got %q, want %q", got, tt.want)
 			}
 		})
+	}
+}
+
+func TestReadWorkTakesTheLocksOwnChainForAwaited(t *testing.T) {
+	const source = `app.post('/pay', (req) => {
+  acquire(req.id)
+    .then(() => { notify(req); return pay(req); })
+    .finally(() => release(req.id));
+});`
+	got := readWork(t, source, Section{Acquisition: []string{"2"}, Work: []string{"3"}, Release: []string{"4"}})
+	if want := "!notify() pay()"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
