@@ -31,6 +31,8 @@ func TestCheckPassReports(t *testing.T) {
 	plainLock := passLock("key, fn", "key", "30000")
 	const pay = "export async function pay(req) { await withLock(~lock:invoice:${req.params.id}~, () => db.charge()); }\n"
 
+	onlyPay := []string{"--acquire", "pay"} // so that the other callers never run
+
 	var hundreds strings.Builder
 	for i := range 300 {
 		fmt.Fprintf(&hundreds, "export async function job%d(o) { await withLock(~lock:%d:${o.id}~, () => db.save(o)); }\n", i, i)
@@ -39,6 +41,7 @@ func TestCheckPassReports(t *testing.T) {
 	for name, tt := range map[string]struct {
 		source     string
 		flags      []string
+		status     int
 		want, omit []string
 		maxLines   int
 	}{
@@ -72,8 +75,10 @@ function cron(order) {
   return withLock(key, () => db.charge())
 }
 function forward(key) { return withLock(key, () => db.charge()) }`,
-			want: []string{"on line 15, with the key 'lock:order:' + order.id\n", "on line 17, with the key in the variable key\n"},
-			omit: []string{"lock:all"},
+			flags:  onlyPay,
+			status: exitUsage,
+			want:   []string{"on line 15, with the key 'lock:order:' + order.id\n", "on line 17, with the key in the variable key\n"},
+			omit:   []string{"lock:all"},
 		},
 		"a method, and another object's method of that name": {
 			source: passPrelude + `class Locks {
@@ -87,8 +92,10 @@ const locks = new Locks();
 export async function pay(event: any) { await locks.run<void>({ name: ~invoice:${event.id}~ }, () => db.charge()); }
 export async function cron(order: any) { await locks.run<void>({ ttl: 50000, name: ~order:${order.id as string}~ }, () => db.charge()); }
 export async function resize(image: any) { await pool.run({ name: 'resize' }, () => 1); }`,
-			want: []string{"the call of locks.run() on line 14, with a key made from ~order:${order.id as string}~\n"},
-			omit: []string{"pool.run()"},
+			flags:  onlyPay,
+			status: exitUsage,
+			want:   []string{"the call of locks.run() on line 14, with a key made from ~order:${order.id as string}~\n"},
+			omit:   []string{"pool.run()"},
 		},
 		"a call that runs only after a refusal": {
 			source: plainLock + `export async function pay(id) {
@@ -104,8 +111,10 @@ import { db } from 'db';
 const redlock = new Redlock([new Redis()], { retryCount: 0 });
 export async function pay(id) { await redlock.using([~lock:${id}~], 5000, async () => { await db.charge(id); }); }
 process.on('SIGUSR2', () => globalThis.all && redlock.using(['lock:all'], 5000, async () => { await db.chargeAll(); }));`,
-			want: []string{"with a TTL of 5 s that is renewed.", "the call of redlock.using() on line 6, with the key 'lock:all'"},
-			omit: []string{"200 ms"},
+			flags:  onlyPay,
+			status: exitUsage,
+			want:   []string{"with a TTL of 5 s that is renewed.", "the call of redlock.using() on line 6, with the key 'lock:all'"},
+			omit:   []string{"200 ms"},
 		},
 		"a requirement that was not checked": {
 			source: passPrelude + `export async function pay(id, config) {
@@ -123,6 +132,8 @@ process.on('SIGUSR2', () => globalThis.all && redlock.using(['lock:all'], 5000, 
 		},
 		"hundreds of callers": {
 			source:   plainLock + hundreds.String(),
+			flags:    []string{"--acquire", "job0"},
+			status:   exitUsage,
 			want:     []string{"on line 11, with the key ~lock:1:${o.id}~", "296 more calls, which --verbose lists"},
 			maxLines: 18,
 		},
@@ -140,7 +151,7 @@ process.on('SIGUSR2', () => globalThis.all && redlock.using(['lock:all'], 5000, 
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			dir := writeProject(t, map[string]string{"lock.ts": backticks(tt.source)})
-			out := checkOutput(t, exitOK, append(tt.flags, dir+"/lock.ts")...)
+			out := checkOutput(t, tt.status, append(tt.flags, dir+"/lock.ts")...)
 			out = strings.ReplaceAll(out, dir, "")
 			for _, want := range tt.want {
 				wantContains(t, out, backticks(want))

@@ -66,11 +66,17 @@ func (p *checkPrinter) unrunAcquisitions() (problems []string) {
 	return problems
 }
 
-// missedCalls describes each call in a named file that gives the lock a key and never ran, and then says
+// maxMissedCalls is the number of calls that [checkPrinter.missedCalls] names.
+const maxMissedCalls = 10
+
+// missedCalls describes the first calls in named files that give the lock a key and never ran, and then says
 // what to do about them.
 func (p *checkPrinter) missedCalls() (problems []string) {
 	phrases := p.builder.Phrases
 	for _, call := range checkreport.MissedCalls(p.results...) {
+		if len(problems) == maxMissedCalls {
+			break // the report counts the rest
+		}
 		problems = append(problems, escape(call.Position.String()+": "+phrases.Say("check-output.missed-call", "function", call.Function)))
 	}
 	if len(problems) > 0 {

@@ -42,14 +42,17 @@ func (c *checker) checkOtherEntries(plan *drivergen.Plan, marks []coverage.Mark,
 }
 
 // checkOtherCallers adds a path for each function whose call gives the lock a key and has not run, as long
-// as the report has no error.
+// as the report has no error and room for it.
 func (c *checker) checkOtherCallers(plan *drivergen.Plan, calls []coverage.LockCall, o *Outcome) error {
 	// An outer call also makes the inner ones.
 	calls = slices.Clone(calls)
 	slices.SortStableFunc(calls, func(a, b coverage.LockCall) int { return b.Depth - a.Depth })
 
 	for _, call := range calls {
-		if !givesKey(call) || slices.Contains(o.Report.Evidence.Called, call.Place) || o.Report.HasErrors() {
+		if o.Report.HasErrors() || len(o.Paths) >= drivergen.MaxPaths {
+			break
+		}
+		if !givesKey(call) || slices.Contains(o.Report.Evidence.Called, call.Place) {
 			continue
 		}
 		paths, err := plan.CallersAt(call.Line)

@@ -107,7 +107,7 @@ func TestAFurtherPathThatCannotBePlayed(t *testing.T) {
 		"with a stopped player": {checkerWithStoppedPlayer(t), errPlayer},
 	} {
 		o := &Outcome{Paths: []*Path{judgedPath(drivergen.Result{})}}
-		added, err := tt.checker.addPath(o, judgedPath(drivergen.Result{Program: correct}))
+		added, err := tt.checker.addPath(o, judgedPath(drivergen.Result{Program: correct}), keepsPasses)
 		if added || len(o.Paths) != 1 || !errors.Is(err, tt.want) {
 			t.Errorf("%s: got %v, %v and %d paths", name, added, err, len(o.Paths))
 		}
