@@ -102,7 +102,7 @@ func TestHomeLinksOnlyToLessonsOfTheCourse(t *testing.T) {
 		{"notes", ""},
 		{"cache-aside fencing stuck-locks", "symptoms stuck-locks cache-aside cache-aside#lease"},
 		{"locks-and-idempotency", "symptoms locks-and-idempotency"},
-		{"one-node-is-not-enough", "symptoms one-node-is-not-enough"},
+		{"database-locks", "symptoms database-locks"},
 	} {
 		files := fstest.MapFS{}
 		for _, slug := range strings.Fields(tt.course) {

@@ -212,6 +212,7 @@
       const shown = codes.find((code) => code.dataset.lang === lang) ?? codes[0];
       for (const code of codes) code.hidden = code !== shown;
       for (const button of block.querySelectorAll("[data-do=show]")) button.ariaPressed = String(button.dataset.arg === shown.dataset.lang);
+      for (const advice of block.querySelectorAll("[data-advice]")) advice.hidden = advice.dataset.advice !== lang;
       block.querySelector("[data-part=status]").textContent = "";
     }
   };

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"html/template"
 	"io/fs"
 	"strconv"
 	"strings"
@@ -23,6 +24,7 @@ type Code struct {
 	Program *Program // nil if the JavaScript sample has no driver, or programs are disabled
 
 	Limits []codesample.Limit
+	Advice map[string]template.HTML // by language: where a reader of one that the block lacks should look
 
 	isExcerpt bool    // the complete file is in a fold below the parts
 	shipPage  string  // the address of "Before you ship" below /LANG/, if the course has it
@@ -58,6 +60,7 @@ type codeSpec struct {
 // readCode reads a code block and the parts of the files that it names.
 func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 	x := &Code{Title: c.phrases.Say("lesson.code"), lesson: c.lesson, localizer: localizer{c.phrases}}
+	x.Advice = make(map[string]template.HTML)
 	spec := &codeSpec{
 		js:     Sample{Lang: "js", Name: "JavaScript"},
 		golang: Sample{Lang: "go", Name: "Go"},
@@ -89,6 +92,9 @@ func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 	}
 
 	for _, s := range spec.tabs(c.lesson) {
+		if s.File != "" && x.Advice[s.Lang] != "" {
+			return nil, at.errorf("advice is for a language without a sample, but the block has a %s file; remove one of them", s.Lang)
+		}
 		if s.File != "" {
 			if err := c.readSample(x, s, parts); err != nil {
 				return nil, at.errorf("%w", err)
@@ -104,6 +110,7 @@ func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 // codeFields returns the readers for a code block's keys.
 func (c *compiler) codeFields(x *Code, spec *codeSpec) map[string]strictyaml.Reader {
 	installs := make(map[string]strictyaml.Reader)
+	advice := make(map[string]strictyaml.Reader)
 	fields := map[string]strictyaml.Reader{
 		"id":      c.readID(&x.ID),
 		"title":   strictyaml.IntoText(&x.Title),
@@ -111,12 +118,24 @@ func (c *compiler) codeFields(x *Code, spec *codeSpec) map[string]strictyaml.Rea
 		"excerpt": partNames(&spec.excerpt),
 		"limits":  c.readLimits(&x.Limits),
 		"install": func(v strictyaml.Value) error { return v.Fields(installs) },
+		"advice":  func(v strictyaml.Value) error { return v.Fields(advice) },
 	}
 	for _, s := range spec.tabs(c.lesson) {
 		fields[s.Lang] = strictyaml.Set(s.setFile)
 		installs[s.Lang] = strictyaml.IntoText(&s.Install)
+		advice[s.Lang] = c.readAdvice(x.Advice, s.Lang)
 	}
 	return fields
+}
+
+func (c *compiler) readAdvice(to map[string]template.HTML, lang string) strictyaml.Reader {
+	return func(v strictyaml.Value) error {
+		source, err := markdownSource(v)
+		if err == nil {
+			to[lang], err = c.oneParagraph(v, source)
+		}
+		return err
+	}
 }
 
 func (spec *codeSpec) check(at location) error {
