@@ -71,6 +71,26 @@ func TestHomeStartsWithTheDoubleCharge(t *testing.T) {
 	}
 }
 
+func TestCardsOpenTheirGuides(t *testing.T) {
+	course := unplayedBuiltInCourse(t)
+	s, _ := newSiteWith(t, func(c *Config) { c.Course = course })
+	for _, lang := range phrase.Languages {
+		home := get(s, "/"+lang+"/").Body.String()
+		for _, guide := range []string{"locks-and-idempotency#charged-twice", "run-once#q-ran-twice", "database-locks#q-oversold"} {
+			if want := `<li><a href="lesson/` + guide + `"><svg`; !strings.Contains(home, want) {
+				t.Errorf("%s: no card opens %s", lang, guide)
+			}
+
+			slug, id, _ := strings.Cut(guide, "#")
+			l, _ := course.Lesson(lang, slug)
+			_, text, _ := strings.Cut(string(l.Body), ` id="`+id+`"`)
+			if opening, _, _ := strings.Cut(text, "<ol"); !strings.Contains(opening, `href="../code"`) {
+				t.Errorf("%s: %s does not offer Check code before its questions", lang, guide)
+			}
+		}
+	}
+}
+
 func TestHeadlineLinksToTheDoubleChargeGuide(t *testing.T) {
 	s, _ := newSiteWith(t, func(c *Config) { c.Course = unplayedBuiltInCourse(t) })
 	for _, lang := range phrase.Languages {

@@ -115,10 +115,19 @@ func TestSampleNamesItsClientAboveItsCode(t *testing.T) {
 	}
 }
 
+func TestAdviceStandsInForAMissingLanguage(t *testing.T) {
+	block := fence("code", "js: s.js", `advice: {java: "Use *ShedLock*."}`)
+	l, _ := load(t, map[string]string{"x.en.md": frontMatter + block, "code/s.js": "idea();\n"}).Lesson("en", "x")
+	if want := `data-advice="java" hidden>Use <em>ShedLock</em>.</p>`; !strings.Contains(string(l.Body), want) {
+		t.Errorf("want %s in:\n%s", want, l.Body)
+	}
+}
+
 func TestExcerptMistakes(t *testing.T) {
 	for _, c := range []struct{ key, imports, want string }{
 		{"part: a", "x", "both part and excerpt"},
 		{"limits: It is slow.", "x", "{overlap: "},
+		{"advice: {js: See above.}", "x", "the block has a js file"},
 		{"", "./gone.js", "code/s.js: sample file not found: code/gone.js"},
 		{"", "../x.en.md", "outside the code folder"},
 	} {
