@@ -36,6 +36,7 @@ func TestLessonBlocks(t *testing.T) {
 		{"IME Enter", testIMEEnterDoesNotAnswer},
 		{"decision tree", testDecisionTree},
 		{"code samples", testCodeSamples},
+		{"advice for a missing language", testSampleAdvice},
 		{"without JavaScript", testLessonWithoutScript},
 	} {
 		// A fresh origin has empty storage.
@@ -427,6 +428,19 @@ func testDecisionTree(t *testing.T, f *frontend) {
 	if got := visibleNodes(); len(got) != 1 || got[0] != "One node is enough." {
 		t.Errorf("visible nodes after a reload = %q", got)
 	}
+}
+
+func testSampleAdvice(t *testing.T, f *frontend) {
+	b := openBlocksLesson(t, f, desktop)
+	eval[bool](b, "(localStorage.setItem('lockstep.code', 'java'), true)")
+	b.waitNavigation(func() { b.do(command(page.Reload, page.ReloadParams{})) })
+	b.waitLessonReady()
+	if !b.becomesVisible("#code-2 [data-advice=java]") {
+		t.Error("a Java reader does not see the advice")
+	}
+
+	b.clickOn("#code-2 [data-arg=js]")
+	b.wait("document.querySelector('#code-2 [data-advice=java]').hidden")
 }
 
 func testCodeSamples(t *testing.T, f *frontend) {
