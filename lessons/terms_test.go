@@ -99,7 +99,7 @@ func lessonPassages(t *testing.T, lang string) (list []passage) {
 				})...)
 			}
 		}
-		for _, line := range strings.Split(fencedBlock.ReplaceAllString(text, ""), "\n") {
+		for line := range strings.SplitSeq(fencedBlock.ReplaceAllString(text, ""), "\n") {
 			list = append(list, passage{file, line})
 		}
 	}

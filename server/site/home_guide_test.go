@@ -125,7 +125,7 @@ func TestHomeLinksOnlyToLessonsOfTheCourse(t *testing.T) {
 		{"database-locks", "symptoms database-locks"},
 	} {
 		files := fstest.MapFS{}
-		for _, slug := range strings.Fields(tt.course) {
+		for slug := range strings.FieldsSeq(tt.course) {
 			files[slug+".md"] = &fstest.MapFile{Data: []byte("# Title\n\n## Lease\n\nText.\n")}
 		}
 		s, _ := newSiteWith(t, func(c *Config) {

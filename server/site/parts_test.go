@@ -2,6 +2,7 @@ package site
 
 import (
 	"html"
+	"maps"
 	"net/http"
 	"regexp"
 	"strings"
@@ -25,9 +26,7 @@ func TestCourseParts(t *testing.T) {
 		"lab.en.md": page("part: Week <3>"), "lab.zh.md": page("part: 第三周"),
 		"cheat-sheet.md": page("part: 4"), "pages/cheat-sheet.en.md": {Data: []byte("# Sheet")},
 	}
-	for name, file := range builtIn {
-		all[name] = file
-	}
+	maps.Copy(all, builtIn)
 	s, _ := newSiteWith(t, func(c *Config) {
 		var err error
 		if c.Course, err = lesson.Load(all, lesson.Options{Phrases: c.Phrases, BuiltIn: builtIn}); err != nil {
@@ -68,7 +67,7 @@ func TestCourseParts(t *testing.T) {
 
 func TestAnOpenChallengeLeadsOnlyToAnOpenOne(t *testing.T) {
 	l := &lesson.Lesson{}
-	for _, id := range strings.Fields("open1 fold1 fold2 open2 fold3") {
+	for id := range strings.FieldsSeq("open1 fold1 fold2 open2 fold3") {
 		l.Blocks = append(l.Blocks, lesson.Block{ID: id, Folded: strings.HasPrefix(id, "fold"), Part: &lesson.Challenge{ID: id}})
 	}
 	all := challengesOf(l)

@@ -133,7 +133,7 @@ func TestStageHasItsParts(t *testing.T) {
 	s, _ := newSite(t)
 	for _, path := range stagePaths {
 		list := parseHTML(t, get(s, path).Body.String())
-		for _, part := range strings.Fields(`stage stage-other verdict verdict-headline verdict-why verdict-promise verdict-change verdict-evidence verdict-go
+		for part := range strings.FieldsSeq(`stage stage-other verdict verdict-headline verdict-why verdict-promise verdict-change verdict-evidence verdict-go
 			compare compare-name-this compare-name-that compare-verdict-this compare-verdict-that compare-changed compare-difference
 			space events branches lanes scrubber clock speed now status hash seed
 			menu menu-title menu-list amount amount-title amount-label amount-hint console console-title console-log
@@ -163,7 +163,7 @@ func TestStageHasItsParts(t *testing.T) {
 				t.Errorf("%s: the button that does %s has no name", path, do)
 			}
 		}
-		for _, do := range strings.Fields("play restart back step next verdict tab event branch hands undo redo compare params seed share keys fold zoom-in zoom-out fit difference compare-end copy") {
+		for do := range strings.FieldsSeq("play restart back step next verdict tab event branch hands undo redo compare params seed share keys fold zoom-in zoom-out fit difference compare-end copy") {
 			if !does[do] {
 				t.Errorf("%s: no button does %s", path, do)
 			}

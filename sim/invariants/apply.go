@@ -1,6 +1,10 @@
 package invariants
 
-import "lockstep/sim/trace"
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
 
 // apply updates the view with the current event.
 func (v *view) apply(e *trace.Event) {
@@ -67,20 +71,11 @@ func (v *view) start(e *trace.Event) {
 // countDistinct returns the number of distinct nodes in list.
 func countDistinct(list []trace.NodeID) (n int) {
 	for i := range list {
-		if !contains(list[:i], list[i]) {
+		if !slices.Contains(list[:i], list[i]) {
 			n++
 		}
 	}
 	return n
-}
-
-func contains(list []trace.NodeID, id trace.NodeID) bool {
-	for _, x := range list {
-		if x == id {
-			return true
-		}
-	}
-	return false
 }
 
 func (v *view) applyClient(c *client, e *trace.Event) {

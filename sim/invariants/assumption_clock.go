@@ -1,6 +1,10 @@
 package invariants
 
-import "lockstep/sim/trace"
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
 
 // This file detects violations of the assumptions about time: that clocks neither jump nor drift,
 // and that a client finishes within its lease.
@@ -100,7 +104,7 @@ func (v *view) storesLocks(n *node) bool {
 		return true
 	case trace.RoleMaster:
 		for i := range v.clients {
-			if contains(v.clients[i].info.Nodes, n.info.ID) {
+			if slices.Contains(v.clients[i].info.Nodes, n.info.ID) {
 				return true
 			}
 		}

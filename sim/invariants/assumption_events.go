@@ -80,7 +80,7 @@ func lockProtocol(kind string) string {
 
 func isSubset(ids, all []trace.NodeID) bool {
 	for _, id := range ids {
-		if !contains(all, id) {
+		if !slices.Contains(all, id) {
 			return false
 		}
 	}

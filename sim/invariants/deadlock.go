@@ -41,7 +41,7 @@ func (v *view) blockingOrphan(c *client) (last *storedKey, lastNode *node) {
 	nodes := v.lockNodes(c)
 	for i, id := range nodes {
 		n := v.nodeByID(id)
-		if n == nil || contains(nodes[:i], id) {
+		if n == nil || slices.Contains(nodes[:i], id) {
 			continue
 		}
 		key := v.permanentOrphan(c, n)

@@ -1,6 +1,7 @@
 package invariants
 
 import (
+	"slices"
 	"strconv"
 
 	"lockstep/sim/trace"
@@ -13,7 +14,7 @@ func doubleVote(_ *view, e *trace.Event, report reportFunc) {
 	}
 	found := trace.Event{Rule: trace.RuleDoubleVote, Who: e.Who, Since: e.T}
 	for i, id := range e.Acks {
-		if contains(e.Acks[:i], id) {
+		if slices.Contains(e.Acks[:i], id) {
 			found.Node, found.Detail = id, string(id)+" was counted twice"
 			report(found)
 			return

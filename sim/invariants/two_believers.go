@@ -1,6 +1,10 @@
 package invariants
 
-import "lockstep/sim/trace"
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
 
 // twoBelievers checks that no two clients believe they hold the same key. Each overlap is
 // reported once, when it begins: at a Hold, at a renewal after the validity time ended, or
@@ -31,10 +35,8 @@ func twoBelievers(v *view, e *trace.Event, report reportFunc) {
 // new.
 func (v *view) recordOverlap(a, b int) bool {
 	later := &v.tenures[max(a, b)]
-	for _, earlier := range later.overlaps {
-		if earlier == min(a, b) {
-			return false
-		}
+	if slices.Contains(later.overlaps, min(a, b)) {
+		return false
 	}
 	later.overlaps = append(later.overlaps, min(a, b))
 	return true

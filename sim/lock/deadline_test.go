@@ -2,6 +2,7 @@ package lock_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -179,9 +180,7 @@ func TestDeadlineCoversEveryStep(t *testing.T) {
 		for _, n := range o.Nodes {
 			h.servers[n] = unreachable
 		}
-		for n, serve := range tc.servers {
-			h.servers[n] = serve
-		}
+		maps.Copy(h.servers, tc.servers)
 		if tc.kind != trace.LockRedlock {
 			o.Nodes = o.Nodes[:1]
 		}

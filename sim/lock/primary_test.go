@@ -1,6 +1,7 @@
 package lock_test
 
 import (
+	"maps"
 	"slices"
 	"testing"
 
@@ -59,9 +60,7 @@ func TestLocate(t *testing.T) {
 	} {
 		h, o := setup(trace.LockToken, 2)
 		o.Sentinels = []trace.NodeID{"s1", "s2", "s3"}
-		for id, serve := range tc.sentinels {
-			h.servers[id] = serve
-		}
+		maps.Copy(h.servers, tc.sentinels)
 		if tc.n1 != nil {
 			h.servers["n1"] = scripted(tc.n1)
 		}

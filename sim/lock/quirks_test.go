@@ -1,6 +1,7 @@
 package lock_test
 
 import (
+	"maps"
 	"slices"
 	"testing"
 
@@ -315,9 +316,7 @@ func TestFailOnErrorWithSingleReply(t *testing.T) {
 	} {
 		h, o := setup(tc.kind, 1)
 		o.FailOnError, o.Retries = true, 1
-		for n, serve := range tc.servers {
-			h.servers[n] = serve
-		}
+		maps.Copy(h.servers, tc.servers)
 		if tc.change != nil {
 			tc.change(&o)
 		}

@@ -1,6 +1,7 @@
 package matrix
 
 import (
+	"slices"
 	"strconv"
 
 	"lockstep/sim/lock"
@@ -131,11 +132,9 @@ func oneOf(to *string, names []string) strictyaml.Reader {
 		if err != nil {
 			return err
 		}
-		for _, name := range names {
-			if text == name {
-				*to = text
-				return nil
-			}
+		if slices.Contains(names, text) {
+			*to = text
+			return nil
 		}
 		return v.Errorf("unknown value %q; %s", text, strictyaml.Suggest(text, names))
 	}

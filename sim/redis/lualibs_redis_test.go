@@ -46,12 +46,12 @@ func TestLuaLibrariesAgainstRedis(t *testing.T) {
 		compare("cmsgpack.unpack_one(ARGV[1], 1)", data)
 		compare("cmsgpack.unpack_limit(ARGV[1], 2)", data)
 	}
-	for _, format := range strings.Fields("s ss c2 c9 c0 Bc0 dLc0 !bd !2bi !3 i33 i16 z xT bbbb c99999999999") {
+	for format := range strings.FieldsSeq("s ss c2 c9 c0 Bc0 dLc0 !bd !2bi !3 i33 i16 z xT bbbb c99999999999") {
 		compare("struct.size(ARGV[1])", format)
 		compare("struct.pack(ARGV[1], '123', 2, 'ab')", format)
 		compare(`struct.unpack(ARGV[1], '.\2ab\0cdef', 2)`, format)
 	}
-	for _, expression := range strings.Fields(`cjson.encode() cjson.decode(false) cjson.decode('null')==cjson.null type(cjson.null) cjson.null
+	for expression := range strings.FieldsSeq(`cjson.encode() cjson.decode(false) cjson.decode('null')==cjson.null type(cjson.null) cjson.null
 		(pcall(cjson.decode,'x')) cmsgpack.pack() bit.band() struct.pack('b') struct.unpack('b','a',0)`) {
 		compare(expression)
 	}
@@ -64,7 +64,7 @@ func TestMathRandomAgainstRedis(t *testing.T) {
 	r.node.Restart()
 	for _, seed := range []string{"", "math.randomseed(7)", "math.randomseed(-1.5)", "math.randomseed(1800000000123)", "math.randomseed()"} {
 		r.compare(t, "SCRIPT", "FLUSH")
-		for _, args := range strings.Split("; 6; 1000000000; '10'; -5, 5; 3, 3; 1e10; 1e12; -2e9, 2e9; 0; 2, 1; 1, 2, 3; nil", ";") {
+		for args := range strings.SplitSeq("; 6; 1000000000; '10'; -5, 5; 3, 3; 1e10; 1e12; -2e9, 2e9; 0; 2, 1; 1, 2, 3; nil", ";") {
 			r.compare(t, "EVAL", seed+" return string.format('%.17g', math.random("+args+"))", "0")
 		}
 	}

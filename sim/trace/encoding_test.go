@@ -109,8 +109,8 @@ func anyEvent(t *rapid.T) trace.Event {
 func equalEvents(a, b trace.Event) bool {
 	for _, e := range []*trace.Event{&a, &b} {
 		v := reflect.ValueOf(e).Elem()
-		for i := range v.NumField() {
-			if f := v.Field(i); f.Kind() == reflect.Slice && f.Len() == 0 {
+		for _, f := range v.Fields() {
+			if f.Kind() == reflect.Slice && f.Len() == 0 {
 				f.SetZero()
 			}
 		}

@@ -16,8 +16,8 @@ func populate(v reflect.Value, n *int) {
 			v.Set(reflect.ValueOf(Event{Kind: Fault, Seq: *n, What: WhatCrash}))
 			return
 		}
-		for i := range v.NumField() {
-			populate(v.Field(i), n)
+		for _, field := range v.Fields() {
+			populate(field, n)
 		}
 	case reflect.Slice:
 		v.Set(reflect.MakeSlice(v.Type(), 1, 1))

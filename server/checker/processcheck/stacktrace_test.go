@@ -11,7 +11,7 @@ import (
 
 func TestInnermostFrame(t *testing.T) {
 	p := newProject(t.TempDir(), nil)
-	for _, name := range strings.Fields("job.py lock.py env/site-packages/redis.py lock.rb vendor/redis.rb lock.php lock.mjs node_modules/redis.js src/shop/Lock.java a/Twin.java b/Twin.java") {
+	for name := range strings.FieldsSeq("job.py lock.py env/site-packages/redis.py lock.rb vendor/redis.rb lock.php lock.mjs node_modules/redis.js src/shop/Lock.java a/Twin.java b/Twin.java") {
 		file := filepath.Join(p.dir, name)
 		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, nil, 0o644)); err != nil {
 			t.Fatal(err)

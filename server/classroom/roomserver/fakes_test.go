@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -209,9 +210,7 @@ func (s *fakeStore) crash() *fakeStore {
 	}
 	for code, people := range s.people {
 		n.people[code] = make(map[room.Name]int)
-		for name, number := range people {
-			n.people[code][name] = number
-		}
+		maps.Copy(n.people[code], people)
 	}
 	for code, votes := range s.votes {
 		n.votes[code] = slices.Clone(votes)

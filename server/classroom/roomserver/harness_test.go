@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"log/slog"
+	"maps"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -305,9 +306,7 @@ func (p *testClient) handleFrame(b []byte) {
 			p.missed = true
 		}
 		p.seq, p.epoch = f.Seq, f.Epoch
-		for part, text := range f.Room {
-			p.room[part] = text
-		}
+		maps.Copy(p.room, f.Room)
 		if _, ok := f.Room["run"]; ok {
 			p.pushed = append(p.pushed, "frame")
 		}

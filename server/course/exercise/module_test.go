@@ -115,7 +115,7 @@ func moduleForIORedis(edits ...string) []string {
 
 func testModuleFile(t *testing.T, grader *exercise.Grader, play exercise.Player, x *lesson.Exercise) {
 	const editorColumns = 64 // at 1366x768, with a scroll bar
-	for _, line := range strings.Split(x.Starter+x.Solution, "\n") {
+	for line := range strings.SplitSeq(x.Starter+x.Solution, "\n") {
 		if len(line) > editorColumns {
 			t.Errorf("the editor wraps %q", line)
 		}

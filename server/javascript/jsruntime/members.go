@@ -42,7 +42,7 @@ const streamMethods = "addListener cork destroy emit end off on once pipe remove
 // bufferAccessors returns the names of the methods such as readInt16LE, separated by spaces.
 func bufferAccessors() string {
 	var names []string
-	for _, number := range strings.Fields("Int UInt Uint Int16 UInt16 Uint16 Int32 UInt32 Uint32 BigInt64 BigUInt64 BigUint64 Float Double") {
+	for number := range strings.FieldsSeq("Int UInt Uint Int16 UInt16 Uint16 Int32 UInt32 Uint32 BigInt64 BigUInt64 BigUint64 Float Double") {
 		names = append(names, number+"LE", number+"BE")
 	}
 	names = append(names, "Int8", "UInt8", "Uint8")
@@ -66,7 +66,7 @@ func mentionedMembers(code string, standIns bool) (paths []string) {
 		if last != "prototype" && !words[last] {
 			continue
 		}
-		for _, method := range strings.Fields(entry.methods) {
+		for method := range strings.FieldsSeq(entry.methods) {
 			if words[method] {
 				paths = append(paths, entry.owner+"."+method)
 			}

@@ -38,7 +38,7 @@ func TestVersionHints(t *testing.T) {
 		{redlock4File + " " + nodeRedis, "Object has no member 'evalsha'", "this program uses node-redis 5"},
 	} {
 		p := &process{modules: make(map[string]*sobek.Object)}
-		for _, file := range strings.Fields(tt.loaded) {
+		for file := range strings.FieldsSeq(tt.loaded) {
 			p.modules[file] = new(sobek.Object)
 		}
 		if got := p.explain(tt.message); !strings.Contains(got, tt.want) {

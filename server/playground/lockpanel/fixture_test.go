@@ -60,7 +60,7 @@ func (f *fixture) verdict(r *run.Run) (verdict string) {
 func (f *fixture) setup(typed string) *Setup {
 	f.Helper()
 	values, base := url.Values{}, run.Run{}
-	for _, pair := range strings.Fields(typed) {
+	for pair := range strings.FieldsSeq(typed) {
 		name, value, _ := strings.Cut(pair, "=")
 		if values.Set(name, value); strings.Contains(name, ".") {
 			base.Params = append(base.Params, run.Param{Name: name, Value: value})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"maps"
 	"reflect"
 	"slices"
 	"testing"
@@ -62,9 +63,7 @@ func (c *realRuns) wantOutcome(t *testing.T, link, lang string) wire.Outcome {
 func (c *realRuns) serve(t *testing.T, limits Limits) *testServer {
 	s := newTestServer(t, limits)
 	s.traces.played = make(map[string]runs.Trace)
-	for link, t := range c.traces {
-		s.traces.played[link] = t
-	}
+	maps.Copy(s.traces.played, c.traces)
 	return s
 }
 

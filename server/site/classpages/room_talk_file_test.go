@@ -61,7 +61,7 @@ func TestATalkPlacesItsRoundAndDemo(t *testing.T) {
 	if rows["w/why"]["data-index"] != rows["game/crash-it"]["data-index"] || strings.Contains(presenter, "data-changed") {
 		t.Errorf("the quiz is not in the round's scene, or the talk counts as edited: %v", rows)
 	}
-	for _, note := range strings.Fields("welcome rules vote win table log answer") {
+	for note := range strings.FieldsSeq("welcome rules vote win table log answer") {
 		if text := "Spoken " + note; !strings.Contains(presenter, text) || strings.Contains(phone, text) {
 			t.Errorf("%q is not for the presenter alone", text)
 		}

@@ -66,9 +66,7 @@ func TestTeachAdmitsAnotherDeviceWithTheToken(t *testing.T) {
 		}
 		for token, want := range map[string]int{"guess": http.StatusForbidden, "sesame": c.status} {
 			form := url.Values{"token": {token}}
-			for name, values := range c.form {
-				form[name] = values
-			}
+			maps.Copy(form, c.form)
 			if r := s.send(phone, c.path, form); r.StatusCode != want {
 				t.Errorf("%s with the token %q: status %d, want %d", c.name, token, r.StatusCode, want)
 			}

@@ -74,7 +74,7 @@ func TestEveryPackageIsOnAMap(t *testing.T) {
 func TestMapCanary(t *testing.T) {
 	files := fstest.MapFS{"sim/README.md": {Data: []byte(
 		"| Package | Does |\n| --- | --- |\n| `lock` | `new` |\n| `redis/` | |\n| `gone` | |\n\n| Word |\n| --- |\n| `new` |\n")}}
-	for _, name := range strings.Fields("doc lock/a lock/deep/a lock/locktest/a lock/testdata/a new/a new/b redis/a redis/resp/a redisx/a") {
+	for name := range strings.FieldsSeq("doc lock/a lock/deep/a lock/locktest/a lock/testdata/a new/a new/b redis/a redis/resp/a redisx/a") {
 		files["sim/"+name+".go"] = &fstest.MapFile{}
 	}
 	want := []string{

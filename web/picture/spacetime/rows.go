@@ -1,6 +1,7 @@
 package spacetime
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -124,10 +125,8 @@ func (s *Story) addRow(kind rowKind, name string, index int) {
 
 // addLockKey gives a lock key its own lane on every node.
 func (s *Story) addLockKey(name string) {
-	for _, known := range s.keys {
-		if known == name {
-			return
-		}
+	if slices.Contains(s.keys, name) {
+		return
 	}
 	lane := "key"
 	if n := len(s.keys); n > 0 { // one event can set two keys

@@ -70,10 +70,8 @@ func isReplication(p trace.Purpose) bool {
 // it returns the first, which is the original primary.
 func (d *drawing) suspectedNode(sentinel trace.NodeID) string {
 	for i := range d.st.Nodes {
-		for _, s := range d.st.Nodes[i].Doubters {
-			if s == sentinel {
-				return string(d.st.Nodes[i].ID)
-			}
+		if slices.Contains(d.st.Nodes[i].Doubters, sentinel) {
+			return string(d.st.Nodes[i].ID)
 		}
 	}
 	return ""

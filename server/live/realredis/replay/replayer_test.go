@@ -255,7 +255,7 @@ func (m *mirror) losesAll(data string) bool {
 func (m *mirror) restore(k trace.Key, now trace.Local) {
 	if list, ok := strings.CutPrefix(k.Value, "["); ok {
 		args := []string{"HSET", k.Name}
-		for _, part := range strings.Split(strings.TrimSuffix(list, "]"), ", ") {
+		for part := range strings.SplitSeq(strings.TrimSuffix(list, "]"), ", ") {
 			args = append(args, strings.Trim(part, `"`))
 		}
 		m.Do(args...)
