@@ -28,7 +28,7 @@ demo.notes.redlock.kill-node: "Point at the five Redis nodes, and at the report.
 demo.notes.redlock.first: "Point at the stopped node. A still sends its SET to all five, and needs three OK replies."
 demo.notes.redlock.pause: "Count the OK replies, and point at PX, the TTL in milliseconds. A has a quorum. It will pause after its last check of the lock, just before it writes."
 demo.notes.redlock.skip: "Point at the keys, whose TTL keeps running during a pause. It is long only to leave time to talk, so tell the class that we are skipping to its end."
-demo.notes.redlock.expiry: "Point at the shrinking bars. A paused client can neither renew its keys nor notice that they expire."
+demo.notes.redlock.expiry: "Point at the draining nodes. A paused client can neither renew its keys nor notice that they expire."
 demo.notes.redlock.resume: "Point at the report, and then at A. Its next instruction is the write, so another check of the lock would not help. Ask what could still stop it."
 demo.notes.redlock.done: "Point at the report, which checks no fencing tokens. A pause can outlast the TTL on every node at once, so more nodes would not help."
 demo.notes.redlock.remedy: "The remedy is a fencing token. To try it, start the demo with fencing in Prepare, or run lockstep demo redlock --web."

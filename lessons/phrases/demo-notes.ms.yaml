@@ -28,7 +28,7 @@ demo.notes.redlock.kill-node: "Tunjuk lima nod Redis dan laporan itu. Dalam demo
 demo.notes.redlock.first: "Tunjuk nod yang terhenti. A masih menghantar SET kepada kelima-lima nod, dan memerlukan tiga balasan OK."
 demo.notes.redlock.pause: "Kira balasan OK, dan tunjuk PX, iaitu TTL dalam milisaat. A mencapai kuorum. A akan terjeda selepas kali terakhir ia menyemak kunci, sejurus sebelum menulis."
 demo.notes.redlock.skip: "Tunjuk kunci pada nod: TTL terus berjalan semasa jeda. TTL itu panjang hanya untuk memberi masa bercakap, jadi beritahu kelas bahawa kita melangkau ke penghujungnya."
-demo.notes.redlock.expiry: "Tunjuk bar yang semakin pendek. Klien yang terjeda tidak dapat memperbaharui kuncinya, dan tidak sedar apabila kunci itu luput."
+demo.notes.redlock.expiry: "Tunjuk paras nod yang semakin surut. Klien yang terjeda tidak dapat memperbaharui kuncinya, dan tidak sedar apabila kunci itu luput."
 demo.notes.redlock.resume: "Tunjuk laporan, kemudian A. Langkah A yang seterusnya ialah menulis, jadi menyemak kunci sekali lagi tidak membantu. Tanya apa yang masih boleh menghalangnya."
 demo.notes.redlock.done: "Tunjuk laporan, yang tidak menyemak token pagar. Satu jeda boleh melebihi TTL pada semua nod serentak, jadi menambah nod tidak membantu."
 demo.notes.redlock.remedy: "Penyelesaiannya ialah token pagar (fencing token). Untuk mencubanya, mulakan demo dengan token pagar dalam Sediakan, atau jalankan lockstep demo redlock --web."

@@ -28,7 +28,7 @@ demo.notes.redlock.kill-node: "指出五个 Redis 节点和报表（report）。
 demo.notes.redlock.first: "指出已停止的节点。A 仍然向五个节点发送 SET，需要得到三个 OK。"
 demo.notes.redlock.pause: "数一数 OK，再指出 PX，即以毫秒计的 TTL。A 已得到半数以上节点的同意。它将在最后一次检查锁之后、写入之前停顿。"
 demo.notes.redlock.skip: "指出各节点上的键：停顿期间，TTL 仍在倒计时。TTL 设得长只是为了方便讲解，请告诉大家，我们将直接跳到它快结束的时候。"
-demo.notes.redlock.expiry: "指出正在缩短的进度条。停顿中的客户端既不能续期，也察觉不到键已过期。"
+demo.notes.redlock.expiry: "指出节点中正在下降的色块。停顿中的客户端既不能续期，也察觉不到键已过期。"
 demo.notes.redlock.resume: "先指报表，再指 A。它的下一条指令就是写入，所以多检查一次锁也没有用。问问大家，还有什么能拦住它。"
 demo.notes.redlock.done: "指出报表，它不检查防护令牌。一次停顿可以同时超过所有节点上的 TTL，所以增加节点也没有用。"
 demo.notes.redlock.remedy: "补救办法是防护令牌（fencing token）。可在“备课”中启动使用防护令牌的演示，或运行 lockstep demo redlock --web。"

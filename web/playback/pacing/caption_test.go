@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"lockstep/server/testing/coursetest"
+	"lockstep/sim/causality"
+	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/playback/keyevents"
 	"lockstep/web/playback/walltime"
@@ -91,6 +93,23 @@ func TestAnAuthorsCaptionComesWithItsFirstEvent(t *testing.T) {
 				t.Errorf("the caption is not due at event %d", due.Seq)
 			}
 		})
+	}
+}
+
+func TestAnAuthorsCaptionWaitsForAStaleWrite(t *testing.T) {
+	resumesFirst := run.Run{Scenario: "numbered-writer", Params: []run.Param{
+		{Name: "lock.fence", Value: "atomic"}, {Name: "faults.1.pause.for", Value: "9.5s"},
+	}}
+	events, err := coursetest.Player(t)(&resumesFirst)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := New(nil, causality.Pointers(events))
+	resume, write := cueOf(t, s, trace.Heal, "A"), cueOf(t, s, trace.Write, "A")
+
+	due, _ := s.subject(resume.Position-1, write.T)
+	if got := s.Cues[due]; got.At < write.At || got.At > write.At+maxLag {
+		t.Errorf("the caption comes with the %v at %v, and not with the write at %v", got.Kind, got.T, write.T)
 	}
 }
 

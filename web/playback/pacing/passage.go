@@ -77,8 +77,8 @@ func (p *Passage) Stretch(at, d walltime.Span) walltime.Span {
 
 // subject returns the index of the cue with which an author's caption appears, in the passage from a position
 // to the stop at time t. That is the passage's first main event: "B acquires the lock and charges" comes with
-// the acquisition. But a caption must not give away whether a write does damage or is rejected, which is what
-// predictions ask, so it waits for such an outcome.
+// the acquisition. But a caption must not give away whether a write does damage, is rejected, or is accepted
+// although it is stale. That is what predictions ask, so it waits for such an outcome.
 //
 // It reports false if the passage has neither, as when it only shows a vote arrive.
 func (s *Script) subject(from walltime.Span, t trace.Time) (index int, ok bool) {
@@ -92,6 +92,12 @@ func (s *Script) subject(from walltime.Span, t trace.Time) (index int, ok bool) 
 		isOutcome := c.Kind == keyevents.Damage || c.Kind == keyevents.Rejected
 		if isOutcome && first <= c.Event && c.Event < end {
 			return c.Event, true
+		}
+	}
+
+	for i := first; i < end; i++ {
+		if c := s.Cues[i]; c.Kind == trace.Violation && c.Rule == trace.RuleStaleWrite {
+			return i, true
 		}
 	}
 
