@@ -1,8 +1,8 @@
 package animation
 
 import (
-	"cmp"
 	"slices"
+	"sort"
 	"strconv"
 
 	"lockstep/sim/invisible"
@@ -82,7 +82,7 @@ func (f *Frame) keyList(n *trace.NodeState, card box) {
 
 	count := len(keys)
 	if lines := keyLines(card.h); count > lines {
-		slices.SortStableFunc(keys, func(a, b trace.HeldKey) int { return cmp.Compare(b.Set, a.Set) })
+		sort.SliceStable(keys, func(i, j int) bool { return keys[i].Set > keys[j].Set })
 		moveToFront(keys, f.followedKey())
 		f.say("muted", line.x, card.bottom()-22, line.w, labels.Say("motion.keys.more", "n", strconv.Itoa(count-lines+1)))
 		keys = keys[:lines-1]

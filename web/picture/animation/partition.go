@@ -99,7 +99,7 @@ func (f *Frame) cutOff(group side) bool {
 
 // islands returns the areas of a side, from top to bottom. Its machines share one if they are neighbors on a line.
 func (f *Frame) islands(s side) (islands []box) {
-	ids := slices.SortedFunc(maps.Keys(f.boxes), func(a, b string) int {
+	ids := slices.SortedStableFunc(maps.Keys(f.boxes), func(a, b string) int {
 		return cmp.Or(cmp.Compare(f.boxes[a].y, f.boxes[b].y), cmp.Compare(f.boxes[a].x, f.boxes[b].x))
 	})
 

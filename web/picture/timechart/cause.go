@@ -150,7 +150,7 @@ func (c *Chart) stepsUntil(t trace.Time) (steps []step) {
 			steps = append(steps, step{n.from, kind, &n.number})
 		}
 	}
-	slices.SortStableFunc(steps, func(a, b step) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.kind, b.kind)) })
+	sortStable(steps, func(a, b step) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.kind, b.kind)) })
 	return steps
 }
 

@@ -61,8 +61,9 @@ func (p *storyPanel) facts(now trace.Time) []fact {
 			effects = append(effects, f)
 		}
 	}
-	byPriority := func(a, b cause) int { return cmp.Compare(a.priority, b.priority) }
-	for _, c := range slices.SortedStableFunc(slices.Values(p.causes), byPriority) {
+	causes := slices.Clone(p.causes)
+	sortStable(causes, func(a, b cause) int { return cmp.Compare(a.priority, b.priority) })
+	for _, c := range causes {
 		if c.knownAt <= now {
 			facts = append(facts, fact{c.at, c.knownAt, cmp.Or(c.described, c.texts[0])})
 		}
@@ -79,7 +80,7 @@ func (p *storyPanel) facts(now trace.Time) []fact {
 		facts = append(facts, fact{w.at, w.at, p.named(w.row, cmp.Or(w.described, w.texts[0]))})
 	}
 
-	slices.SortStableFunc(facts, func(a, b fact) int { return cmp.Compare(a.from, b.from) })
+	sortStable(facts, func(a, b fact) int { return cmp.Compare(a.from, b.from) })
 	return facts
 }
 

@@ -17,7 +17,7 @@ func (d *canvas) causesOf(p *storyPanel) (causes []cause) {
 		}
 	}
 	causes = slices.DeleteFunc(append(causes, p.causes...), func(c cause) bool { return c.unlabeled })
-	slices.SortStableFunc(causes, func(a, b cause) int {
+	sortStable(causes, func(a, b cause) int {
 		return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.priority, b.priority))
 	})
 	return causes
@@ -40,7 +40,7 @@ func (d *canvas) isBolted(c *cause) bool {
 func (d *canvas) drawCauses(labels causeLabels) {
 	labels = slices.DeleteFunc(slices.Clone(labels), func(l causeLabel) bool { return l.text == "" || l.knownAt > d.now })
 	// Begin at the top, so that the lines pass behind the lower labels.
-	slices.SortStableFunc(labels, func(a, b causeLabel) int { return b.line - a.line })
+	sortStable(labels, func(a, b causeLabel) int { return b.line - a.line })
 
 	top := d.boxes[lockRow].Y
 	for _, l := range labels {

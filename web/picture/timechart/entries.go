@@ -29,7 +29,7 @@ func (l *lockLanes) readEntries() {
 			l.addNarrowRow("entry "+id, l.say("row.entry", "who", id), id)
 		}
 	}
-	slices.SortStableFunc(entries, func(a, b entry) int { return cmp.Compare(a.from, b.from) })
+	sortStable(entries, func(a, b entry) int { return cmp.Compare(a.from, b.from) })
 
 	permits := permitRows{lanes: l}
 	if l.start.Clients[0].UsesPermits() {

@@ -2,7 +2,6 @@ package timechart
 
 import (
 	"cmp"
-	"slices"
 
 	"lockstep/sim/trace"
 )
@@ -24,7 +23,7 @@ func (list *intervals) add(from, to trace.Time) {
 
 // levels returns how many of the periods are open at each time.
 func (list intervals) levels() (levels []level) {
-	slices.SortFunc(list, func(a, b level) int { return cmp.Or(cmp.Compare(a.at, b.at), a.n-b.n) })
+	sortStable(list, func(a, b level) int { return cmp.Or(cmp.Compare(a.at, b.at), a.n-b.n) })
 	n := 0
 	for _, step := range list {
 		n += step.n

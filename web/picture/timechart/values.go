@@ -64,7 +64,7 @@ func (c *Chart) versionsOf(key string) (versions []version) {
 			versions = append(versions, version{e.T, e.Value})
 		}
 	}
-	slices.SortStableFunc(versions, func(a, b version) int { return int(a.at - b.at) })
+	sortStable(versions, func(a, b version) int { return int(a.at - b.at) })
 	return versions
 }
 
