@@ -68,7 +68,7 @@ feedback.token.before-lock: "{who} asked for its token before it had the lock. C
 feedback.token.no-retry: "{who} did not try again with a new token. When work returns false, acquire the lock again, get a new token and redo the work."
 feedback.token.unlocked: "{who} used a new token without acquiring the lock again, which shut out {owner}. Start each attempt by acquiring the lock."
 feedback.other-wrote: "{who} had already written at {t}."
-feedback.unused: "Redis granted {who} the lock, but the program did not start work."
+feedback.unused: "Redis granted {who} the lock on line {line}, but the program did not start work."
 feedback.unused.quorum: "{n} of {of} nodes granted {who} the lock. That is a quorum, but the program did not start work."
 feedback.redis-error: "Redis rejected {command}: “{error}”."
 feedback.printed: "{who} printed “{text}”."

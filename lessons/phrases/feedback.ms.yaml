@@ -68,7 +68,7 @@ feedback.token.before-lock: "{who} meminta tokennya sebelum memegang kunci. Pang
 feedback.token.no-retry: "{who} tidak mencuba lagi dengan token baharu. Apabila work memulangkan false, peroleh kunci semula, dapatkan token baharu dan ulang kerja itu."
 feedback.token.unlocked: "{who} menggunakan token baharu tanpa memperoleh kunci semula, lalu {owner} tersekat. Mulakan setiap cubaan dengan memperoleh kunci."
 feedback.other-wrote: "{who} sudah menulis pada {t}."
-feedback.unused: "Redis memberikan kunci kepada {who}, tetapi program tidak mula bekerja."
+feedback.unused: "Redis memberikan kunci kepada {who} pada baris {line}, tetapi program tidak mula bekerja."
 feedback.unused.quorum: "{n} daripada {of} nod memberikan kunci kepada {who}. Kuorum sudah dicapai, tetapi program tidak mula bekerja."
 feedback.redis-error: "Redis menolak {command}: “{error}”."
 feedback.printed: "{who} mencetak “{text}”."

@@ -68,7 +68,7 @@ feedback.token.before-lock: "{who} 还没拿到锁就申请了令牌。请在加
 feedback.token.no-retry: "{who} 没有用新令牌重试。work 返回 false 时，请重新加锁、获取新令牌，再执行一遍业务逻辑。"
 feedback.token.unlocked: "{who} 没有重新加锁就用了新令牌，导致 {owner} 被拒绝。每次尝试都要从加锁开始。"
 feedback.other-wrote: "{who} 已经在 {t} 写入。"
-feedback.unused: "Redis 已经把锁给了 {who}，程序却没有执行业务逻辑。"
+feedback.unused: "Redis 已经在第 {line} 行把锁给了 {who}，程序却没有执行业务逻辑。"
 feedback.unused.quorum: "{who} 在 {of} 个节点中的 {n} 个上加锁成功，已经过半，程序却没有执行业务逻辑。"
 feedback.redis-error: "Redis 拒绝了 {command}：“{error}”。"
 feedback.printed: "{who} 输出了“{text}”。"

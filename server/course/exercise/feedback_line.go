@@ -5,6 +5,7 @@ import (
 
 	"lockstep/server/checker/lockcheck"
 	"lockstep/sim/causality"
+	"lockstep/sim/filter"
 	"lockstep/sim/redis/resp"
 	"lockstep/sim/trace"
 )
@@ -63,6 +64,12 @@ var wrongCommands = []string{
 
 // isMistake reports whether the line at which a run shows a kind of failure is the one to change.
 func isMistake(kind string, line int, events []*trace.Event) bool {
+	if dropsArguments(line, events) {
+		return true
+	}
+	if kind == causality.MistakeUnused {
+		return retriesAfterGrant(line, events)
+	}
 	if len(events) > 0 && slices.Contains(ignoredRefusals, kind) {
 		return !slices.ContainsFunc(events[0].Clients, func(c trace.ClientInfo) bool { return c.UsesQuorum() })
 	}
@@ -72,6 +79,28 @@ func isMistake(kind string, line int, events []*trace.Event) bool {
 	review := causality.NewReview(events)
 	return !slices.ContainsFunc(events, func(e *trace.Event) bool {
 		return e.Kind == trace.Send && resp.RunsScript(e.Cmd) && review.Line(e) == line
+	})
+}
+
+// dropsArguments reports whether the Redis client dropped a part of the call on a line, as node-redis
+// does with args for arguments. That line is wrong, whichever kind of failure it leads to.
+func dropsArguments(line int, events []*trace.Event) bool {
+	return slices.ContainsFunc(events, func(e *trace.Event) bool {
+		note, ok := e.Note()
+		return ok && note.Dropped() && e.File == trace.ProgramFile && e.Line == line
+	})
+}
+
+// retriesAfterGrant reports whether a client's next command after it got the lock came from the same line. It
+// then misread the reply, as with !== true. Otherwise, it may only have left out the work.
+func retriesAfterGrant(line int, events []*trace.Event) bool {
+	review := causality.NewReview(events)
+	return slices.ContainsFunc(events, func(hold *trace.Event) bool {
+		if hold.Kind != trace.Hold {
+			return false
+		}
+		next := filter.First(events[hold.Seq:], func(e *trace.Event) bool { return e.Kind == trace.Send && e.From == hold.Who })
+		return next != nil && review.Line(next) == line
 	})
 }
 
