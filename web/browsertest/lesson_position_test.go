@@ -58,6 +58,17 @@ func TestLanguageLinksKeepReadingPosition(t *testing.T) {
 	}
 }
 
+func TestLanguageLinksKeepTheLinkedQuestion(t *testing.T) {
+	t.Parallel()
+	b := open(t, serve(t).address+"ms/lesson/check-up#q-two-holders", laptop)
+	b.wait(`localStorage["lockstep.course"] && lockstepPlace()?.id === "questions"`)
+	eval[bool](b, `scrollTo({top: 0, behavior: "instant"}), true`)
+	b.waitPaint()
+	if got := eval[string](b, `document.querySelector(".langs a[hreflang=zh]").hash`); got != "#q-two-holders" {
+		t.Errorf("the link to Chinese leads to %q, want #q-two-holders", got)
+	}
+}
+
 // swipeToHeader scrolls to the top as a finger does, which also fires pointer events in the lesson.
 func (b *tab) swipeToHeader() {
 	b.t.Helper()

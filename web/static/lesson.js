@@ -129,12 +129,19 @@
   // them is not reading. The place is therefore the section that the reader last scrolled down
   // into, clicked in or rested in. In a glossary it is the term that the address names.
   const rest = 10_000; // ms without scrolling
-  const sectionInView = () => [...document.querySelectorAll("main.lesson h2[id]:not(.deeper:not([open]) *)")]
-    .findLast((heading) => heading.getBoundingClientRect().top < innerHeight / 3);
+  const sections = () => [...document.querySelectorAll("main.lesson h2[id]:not(.deeper:not([open]) *)")];
+  const sectionInView = () => sections().findLast((heading) => heading.getBoundingClientRect().top < innerHeight / 3);
+  // An address that names a part of a section, such as one question, is more exact than its heading.
+  const linkedPartOf = (section) => {
+    const target = document.querySelector("main.lesson :target");
+    const isAbove = (heading) => !(target.compareDocumentPosition(heading) & Node.DOCUMENT_POSITION_FOLLOWING);
+    return target && sections().findLast(isAbove) === section ? target : null;
+  };
   let place, lastSeen, resting;
   const keep = (heading) => {
     place = heading ?? place;
-    for (const link of document.querySelectorAll(".langs a")) link.hash = place?.id ?? location.hash;
+    const anchor = linkedPartOf(place) ?? place;
+    for (const link of document.querySelectorAll(".langs a")) link.hash = anchor?.id ?? location.hash;
   };
   const keepSectionInView = () => keep(sectionInView());
   const followScroll = () => {
