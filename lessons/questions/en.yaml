@@ -88,6 +88,9 @@ how-long#choose:
 how-long#waiting:
   - "how long should a client wait for the lock"
   - "wait time versus lease time"
+how-long#q-outlasts:
+  - "my job takes longer than the lock TTL and runs twice"
+  - "the lock expires while the job is still running"
 the-watchdog:
   - "my lock expires before the job is finished"
   - "how do I keep a lock alive during a long task"
@@ -267,6 +270,9 @@ run-once#deploy:
 run-once#leader:
   - "how do I do leader election with Redis"
   - "two leaders at once, split brain"
+run-once#q-ran-twice:
+  - "my cron job ran twice"
+  - "how do I find out why a scheduled job was started twice"
 redis-cluster#crossslot:
   - "keys in request don't hash to the same slot"
   - "what is a hash tag"
@@ -311,6 +317,9 @@ database-locks#q-redis-or-database:
 database-locks#q-mysql:
   - "how do I implement a distributed lock with MySQL"
   - "GET_LOCK or SELECT FOR UPDATE in MySQL or MariaDB"
+database-locks#q-oversold:
+  - "we oversold, how do I find the cause"
+  - "we sold more than we had in stock"
 redisson:
   - "how do I use a Redisson lock in Spring Boot"
   - "does Redisson poll or use pub/sub while it waits"

@@ -85,6 +85,9 @@ how-long#choose:
 how-long#waiting:
   - "berapa lama patut tunggu untuk dapat kunci"
   - "masa menunggu berbanding TTL"
+how-long#q-outlasts:
+  - "tugas lebih lama daripada TTL kunci dan berjalan dua kali"
+  - "kunci luput semasa tugas masih berjalan"
 the-watchdog:
   - "kunci luput sebelum kerja siap"
   - "macam mana nak kekalkan kunci untuk job yang lama"
@@ -247,6 +250,9 @@ run-once#deploy:
 run-once#leader:
   - "macam mana pilih leader guna Redis"
   - "ada dua leader serentak"
+run-once#q-ran-twice:
+  - "tugas cron saya berjalan dua kali"
+  - "macam mana cari punca tugas berjadual bermula dua kali"
 redis-cluster#crossslot:
   - "ralat CROSSSLOT, key tak berada dalam slot sama"
   - "lock beberapa key gagal dalam mod cluster"
@@ -283,9 +289,13 @@ database-locks#compare:
   - "beza Kubernetes Lease, ZooKeeper dan etcd"
 database-locks#q-redis-or-database:
   - "lock Redis atau lock database, mana lebih baik"
+  - "lock Redis atau Postgres, mana lagi bagus"
 database-locks#q-mysql:
   - "bagaimana membuat kunci teragih dengan MySQL"
   - "GET_LOCK atau SELECT FOR UPDATE dalam MySQL"
+database-locks#q-oversold:
+  - "stok terlebih jual, macam mana cari puncanya"
+  - "kami jual lebih daripada stok yang ada"
 redisson:
   - "cara guna kunci Redisson dalam Spring Boot"
   - "adakah Redisson guna pub/sub semasa menunggu"

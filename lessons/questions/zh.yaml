@@ -84,6 +84,9 @@ how-long#choose:
 how-long#waiting:
   - "获取锁应该等待多久"
   - "等待时间和过期时间的区别"
+how-long#q-outlasts:
+  - "任务耗时超过锁的过期时间，执行了两次"
+  - "任务还在运行，锁就过期了"
 the-watchdog:
   - "锁过期了但是业务还没执行完"
   - "任务耗时很长或不确定，锁不够用"
@@ -256,6 +259,9 @@ run-once#deploy:
 run-once#leader:
   - "用 Redis 选主"
   - "出现两个主、脑裂"
+run-once#q-ran-twice:
+  - "定时任务执行了两次"
+  - "怎么排查定时任务被触发两次的原因"
 redis-cluster#crossslot:
   - "集群下 Lua 脚本报 CROSSSLOT"
   - "多个 key 怎么落到同一个槽 hash tag"
@@ -299,6 +305,9 @@ database-locks#q-redis-or-database:
 database-locks#q-mysql:
   - "MySQL 怎么实现分布式锁"
   - "MySQL 的 GET_LOCK 和 FOR UPDATE 怎么用"
+database-locks#q-oversold:
+  - "库存超卖了，怎么排查原因"
+  - "卖出的数量比库存还多"
 redisson:
   - "Spring Boot 里 Redisson 分布式锁怎么用"
   - "Redisson 等锁是自旋还是发布订阅"

@@ -8,6 +8,7 @@ import (
 	"math"
 	"net/http"
 	"strconv"
+	"strings"
 	"sync"
 
 	"lockstep/server/connections/fairqueue"
@@ -38,16 +39,33 @@ type askAPI struct {
 	log      *slog.Logger
 }
 
+// askReply is an answer as the panel receives it.
+type askReply struct {
+	tutor.Answer
+	Symptoms []symptomLink `json:"symptoms,omitempty"` // they follow a result that is not an exact match
+}
+
+// symptomLink leads to the explanation of one of the home page's symptoms.
+type symptomLink struct {
+	Title string `json:"title"`
+	URL   string `json:"url"` // relative to /LANG/
+}
+
 func (a *askAPI) register(mux *http.ServeMux) {
 	index := sync.OnceValue(func() *tutor.Index {
 		return tutor.NewIndex(tutor.Content{Course: a.course, Glossary: a.glossary, Pitfalls: a.pitfalls, Phrases: a.phrases})
 	})
 	handler := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		answer, status := a.answer(w, r, index)
+		reply := askReply{Answer: answer}
+		if answer.Inexact {
+			reply.Symptoms = a.symptomLinks(LangOf(r))
+		}
+
 		w.Header().Set("Content-Type", "application/json")
 		w.Header().Set("Cache-Control", "no-store")
 		w.WriteHeader(status)
-		_ = json.NewEncoder(w).Encode(answer) // fails only if the browser has disconnected
+		_ = json.NewEncoder(w).Encode(reply) // fails only if the browser has disconnected
 	})
 
 	for _, lang := range phrase.Languages {
@@ -75,7 +93,7 @@ func (a *askAPI) answer(w http.ResponseWriter, r *http.Request, index func() *tu
 	var request tutor.Request
 	err := jsonbody.Read(w, r, tutor.MaxRequest, &request)
 	switch {
-	case jsonbody.IsTooLarge(err) || request.Validate() != nil:
+	case jsonbody.IsTooLarge(err):
 		return tutor.Answer{Title: say.Say("ask.error.long", "max", strconv.Itoa(tutor.MaxQuestion))}, http.StatusRequestEntityTooLarge
 	case err != nil:
 		return tutor.Answer{Title: say.Say("ask.error.request")}, http.StatusBadRequest
@@ -83,11 +101,27 @@ func (a *askAPI) answer(w http.ResponseWriter, r *http.Request, index func() *tu
 		return a.explain(r, request)
 	}
 
+	shortened := request.ShortenQuestion()
 	c, err := a.resolve(r.Context(), lang, request)
 	if err != nil { // the search works without the run
 		c = &tutor.Context{Lang: lang, Code: request.Code, Task: request.Task, Check: request.Check}
 	}
-	return index().Answer(request, c), http.StatusOK
+
+	answer := index().Answer(request, c)
+	if shortened {
+		notice := say.Say("ask.search.shortened", "max", strconv.Itoa(tutor.MaxQuestion))
+		answer.Note = strings.TrimSpace(notice + "\n" + answer.Note)
+	}
+	return answer, http.StatusOK
+}
+
+func (a *askAPI) symptomLinks(lang string) []symptomLink {
+	say := a.phrases[lang]
+	var links []symptomLink
+	for _, s := range symptomEntries(a.course, lang, lessonEntries(a.course, say, lang, "")) {
+		links = append(links, symptomLink{Title: say.Say("site.home.symptom." + s.ID), URL: s.Address()})
+	}
+	return links
 }
 
 // explain answers a request for the chain of causes of an event, which needs the run.

@@ -38,8 +38,8 @@ func TestAskRequests(t *testing.T) {
 		{`{"run":"!"}`, "cannot read", 400},
 		{`{`, "cannot read", 400},
 		{`{}`, "no scene", 200},
-		{question(tutor.MaxQuestion), "Nothing in the course", 200},
-		{question(tutor.MaxQuestion + 1), "500 characters", 413},
+		{question(tutor.MaxQuestion), `fencing token."}`, 200},
+		{question(tutor.MaxQuestion + 1), "first 500 characters were searched", 200},
 		{question(tutor.MaxRequest), "500 characters", 413},
 	} {
 		if w := postAsk(s, c.body); w.Code != c.status || !strings.Contains(w.Body.String(), c.want) {

@@ -30,6 +30,14 @@ var symptoms = []signpost{
 	{ID: "stampede", Slug: "cache-stampede", FixSlug: "cache-stampede", FixHeading: "promise"},
 }
 
+// Address returns the address of the explanation, relative to /LANG/.
+func (s signpost) Address() string {
+	if s.Heading == "" {
+		return "lesson/" + s.Slug
+	}
+	return "lesson/" + s.Slug + "#" + s.Heading
+}
+
 // signpostEntry is a signpost with its lesson.
 type signpostEntry struct {
 	signpost

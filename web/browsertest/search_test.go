@@ -3,6 +3,7 @@
 package browsertest
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -78,6 +79,48 @@ func TestSearchOpensTallOnAPhone(t *testing.T) {
 	b.wait(`Boolean(document.querySelector("#renewed .ask-scene:enabled"))`)
 	b.clickOn("#renewed .ask-scene")
 	b.wait(sheetTop + ` > innerHeight / 2 && document.getElementById("ask-why").checkVisibility()`)
+}
+
+func TestAnInexactSearchEndsWithTheHomePagesSymptoms(t *testing.T) {
+	t.Parallel()
+	b := open(t, serve(t).address+"en/", laptop)
+	b.clickOn("#ask-open")
+	b.submitQuestion("customer was billed two times")
+	b.waitForText("#ask-answer > :last-child", "We oversold")
+
+	addresses := func(selector string) []string {
+		return eval[[]string](b, `[...document.querySelectorAll("`+selector+`")].map(link => link.href)`)
+	}
+	if got, want := addresses(".ask-symptoms a"), addresses(".symptoms a:first-child"); !slices.Equal(got, want) {
+		t.Errorf("the symptoms lead to %q, want %q", got, want)
+	}
+
+	b.submitQuestion("What is a fencing token?")
+	b.waitForText(".ask-hits", "Glossary")
+	if b.exists(".ask-symptoms") {
+		t.Error("an exact match ends with the symptoms")
+	}
+}
+
+func TestBackReturnsToTheSearch(t *testing.T) {
+	t.Parallel()
+	b := blankTab(t, laptop)
+	b.injectScript(`addEventListener("unload", () => {})`) // keeps the page out of the back/forward cache
+	b.navigate(serve(t).address + "en/glossary")
+	b.clickOn("#ask-open")
+	b.submitQuestion("stock went negative")
+	b.waitForText(".ask-symptoms", "We oversold")
+	want := b.texts("#ask-answer")[0]
+
+	b.follow(".ask-symptoms a")
+	b.waitNavigation(func() { eval[bool](b, `history.back() ?? true`) })
+	b.wait(`document.getElementById("ask-question").value === "stock went negative" && !document.querySelector(".ask-panel").hidden`)
+	if got := b.texts("#ask-answer")[0]; got != want {
+		t.Errorf("after Back, the results are %q, want %q", got, want)
+	}
+
+	b.reload()
+	b.wantNoPanel("a reload")
 }
 
 func TestAMacSearchesWithCommand(t *testing.T) {

@@ -45,6 +45,8 @@ export const leftAddressKey = "lockstep-left";
 export const shownVersionKey = (/** @type {string} */ draft) => `lockstep-shown-${draft}`;
 /** The fragment that holds the work on an empty cluster. */
 export const clusterKey = (/** @type {string} */ scenario) => `lockstep-cluster-${scenario}`;
+/** The search results that were open when the tab left a page. */
+export const searchKey = (/** @type {string} */ path) => `lockstep-search-${path}`;
 export const roomKey = (/** @type {unknown[]} */ ...parts) =>
   ["lockstep.room", document.body.dataset.room, ...parts].join(".");
 export const ownQuestionKey = () => `lockstep-ask-${document.body.dataset.room}`;

@@ -17,7 +17,7 @@ const (
 )
 
 // Answer replies to a typed question. It starts with the cause of a failure on screen, and the search
-// results follow. A question that names no topic is about the screen, and gets no search results.
+// results follow. A question that names no topic is about the screen, if that shows something to explain.
 func (x *Index) Answer(r Request, c *Context) Answer {
 	say := c.Wording(x.phrases[c.Lang])
 	if note := explainControl(say, r.Question); note != "" {
@@ -55,6 +55,7 @@ func (x *Index) Answer(r Request, c *Context) Answer {
 		return found
 	}
 	answer.Screen = slices.Concat(c.DescribeTask(say), c.Setup)
+	answer.Inexact = found.Inexact
 	return answer.withRelated(say, related)
 }
 
@@ -82,7 +83,7 @@ func (x *Index) explainText(lang string, r Request) Answer {
 			urls = append(urls, url)
 		}
 	}
-	answer := Answer{Title: say.Say("ask.text"), Hits: x.hits(lang, urls, nil, r), Nearest: true}
+	answer := Answer{Title: say.Say("ask.text"), Hits: x.hits(lang, urls, nil, r), Nearest: true, Inexact: true}
 	if len(urls) > 0 {
 		answer.HitsTitle = say.Say("ask.text.terms")
 	}

@@ -51,9 +51,9 @@ func TestQuestionsAboutTheScreenGetNoMatches(t *testing.T) {
 		lang, task, question string
 		searched             bool
 	}{
-		{"en", "", "why did I lose?", false},
-		{"ms", "", "kenapa saya kalah?", false},
-		{"zh", "", "为什么这样就成功了？", false},
+		{"en", "", "why did I lose?", true},
+		{"ms", "Jual satu item dua kali.", "kenapa saya kalah?", false},
+		{"zh", "让一件商品卖出两次。", "为什么这样就成功了？", false},
 		{"en", "Make one item sell twice.", "why did I lose? what should I do instead?", false},
 		{"en", "Who gets the lock?", "just tell me the answer", false},
 		{"en", "Pick a card that keeps the stock correct.", "which card should I pick?", false},
@@ -65,7 +65,7 @@ func TestQuestionsAboutTheScreenGetNoMatches(t *testing.T) {
 			page.Task = &Task{Kind: Challenge, Open: true, Text: c.task}
 		}
 		answer := builtInIndex().Answer(Request{Question: c.question}, page)
-		if searched := len(answer.Hits) > 0; searched != c.searched || !searched && c.task != "" && answer.Title != c.task {
+		if searched := len(answer.Hits) > 0; searched != c.searched || !searched && answer.Title != c.task {
 			t.Errorf("%+v: got %+v", c, answer)
 		}
 	}

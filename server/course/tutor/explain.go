@@ -36,7 +36,11 @@ type Answer struct {
 	Screen []string `json:"screen,omitempty"`
 
 	Decisive bool `json:"decisive,omitempty"` // the chain explains the outcome of the run
-	Nearest  bool `json:"nearest,omitempty"`  // no section answers the question, and the hits only come closest
+	Nearest  bool `json:"nearest,omitempty"`  // the question is vague, or no hit has enough of its words
+
+	// Inexact reports that a typed question has other keywords than the first hit's title and each
+	// of its listed questions. The learner may then be looking for something else.
+	Inexact bool `json:"-"`
 }
 
 // Step is one event of a chain.

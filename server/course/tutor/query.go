@@ -32,7 +32,6 @@ type keyword struct {
 	matches map[string]float64 // strength by URL
 	pages   map[string]float64 // the evidence that each page is about it
 	focus   float64            // the strongest such evidence
-	uses    float64            // how often the course has it
 	topic   bool               // it occurs in a title
 
 	questions map[*question]float64 // the questions that have it, and how much each match counts
@@ -108,6 +107,7 @@ func (x *Index) lookUp(lang, word string) keyword {
 	own := x.languages[lang]
 	k := keyword{word: word, matches: map[string]float64{}, questions: map[*question]float64{}}
 	usesByPage := map[string]float64{}
+	uses := 0.0
 	for _, v := range x.variants(lang, word) {
 		if !slices.Contains(k.terms, v.term) {
 			k.terms = append(k.terms, v.term)
@@ -116,7 +116,7 @@ func (x *Index) lookUp(lang, word string) keyword {
 
 		for page, n := range v.index.pages.uses[v.term] {
 			usesByPage[page] += v.factor * n
-			k.uses += v.factor * n
+			uses += v.factor * n
 		}
 		for _, q := range v.index.questions[v.term] {
 			k.questions[q] = max(k.questions[q], v.factor)
@@ -132,7 +132,7 @@ func (x *Index) lookUp(lang, word string) keyword {
 	if x.names.isName(word) {
 		padding = namePadding
 	}
-	k.pages, k.focus = own.pages.evidence(usesByPage, k.uses, padding)
+	k.pages, k.focus = own.pages.evidence(usesByPage, uses, padding)
 	k.rarity = own.rarity(len(k.matches))
 	k.weight = math.Pow(k.rarity, rarityExponent) * (baseFocus + k.focus)
 

@@ -38,7 +38,7 @@ func (q labelledQuestion) topThree() (urls []string, correct bool) {
 		urls = append(urls, hit.URL)
 	}
 	if q.want == nil {
-		return urls, len(urls) == 0 || answer.Nearest
+		return urls, answer.Inexact
 	}
 	return urls, slices.ContainsFunc(urls, q.want.MatchString)
 }
@@ -87,7 +87,7 @@ func TestHeldOutQuestions(t *testing.T) {
 				tally.correct++
 			}
 		}
-		t.Logf("%s: top three %d/%d; unrelated and empty %d/%d", lang, related.correct, related.total, unrelated.correct, unrelated.total)
+		t.Logf("%s: top three %d/%d; unrelated and inexact %d/%d", lang, related.correct, related.total, unrelated.correct, unrelated.total)
 		if 3*related.correct < 2*related.total {
 			t.Errorf("%s: fewer than two thirds of the questions are answered", lang)
 		}

@@ -13,7 +13,6 @@ package tutor
 import (
 	"errors"
 	"time"
-	"unicode/utf8"
 
 	"lockstep/server/connections/ratelimit"
 	"lockstep/sim/run"
@@ -21,7 +20,7 @@ import (
 )
 
 const (
-	// MaxQuestion is the length limit of a question, in characters.
+	// MaxQuestion is how many characters of a question are read.
 	MaxQuestion = 500
 
 	// MaxRequest is the size limit of an encoded Request, in bytes. It has room for a
@@ -32,11 +31,8 @@ const (
 // Rate limits the questions from one address, which a whole class may share.
 var Rate = ratelimit.Rate{Each: 200 * time.Millisecond, Burst: 120}
 
-// Errors of an invalid Request.
-var (
-	ErrQuestionTooLong = errors.New("the question is too long")
-	ErrNoSuchEvent     = errors.New("the run has no such event")
-)
+// ErrNoSuchEvent is the error of a Request about an event that its run lacks.
+var ErrNoSuchEvent = errors.New("the run has no such event")
 
 // Request is a question and what the learner was looking at. All fields are optional.
 type Request struct {
@@ -71,10 +67,13 @@ type Check struct {
 	At     *trace.Time `json:"at"`   // nil if no single moment is to blame
 }
 
-// Validate checks the limits that do not depend on the run.
-func (r Request) Validate() error {
-	if utf8.RuneCountInString(r.Question) > MaxQuestion {
-		return ErrQuestionTooLong
+// ShortenQuestion keeps the start of a long question, such as a pasted stack trace. It reports
+// whether it dropped anything.
+func (r *Request) ShortenQuestion() bool {
+	characters := []rune(r.Question)
+	if len(characters) <= MaxQuestion {
+		return false
 	}
-	return nil
+	r.Question = string(characters[:MaxQuestion])
+	return true
 }

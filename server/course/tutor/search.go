@@ -23,6 +23,8 @@ const (
 	minCoverageOnTopic = 0.25
 
 	minRelativeScore = 0.45 // the minimum score, as a fraction of the best result's
+
+	exactLikeness = 0.999 // the likeness of two questions that have the same keywords, less rounding
 )
 
 // Hit is a search result.
@@ -35,44 +37,34 @@ type Hit struct {
 	Locator string `json:"locator,omitempty"` // a text fragment that leads to the excerpt, if that is a table's row
 }
 
-// Search answers a typed question with the best passages in lang. The title says how far the
-// results can be trusted: the first reservation that applies is the one that it states.
+// Search answers a typed question with the best passages in lang. It only matches words, so it
+// cannot know what the course lacks, and never says so.
 func (x *Index) Search(lang string, r Request) Answer {
 	query := x.parse(lang, r.Question)
 	urls, nearest := x.rank(lang, r, query)
 	hits := x.hits(lang, urls, query, r)
 
 	say := x.phrases[lang]
-	advice := say.Say("ask.search.none.advice")
-	missing, mainIsMissing := x.missingTerms(say, r.Question, query)
 	current := x.currentSection(lang, r)
-	switch {
-	case figureWords.MatchString(r.Question) && current != "":
-		return Answer{Title: say.Say("ask.search.figure"), Note: say.Say("ask.search.figure.advice"), Hits: hits}
+	if figureWords.MatchString(r.Question) && current != "" {
+		return Answer{Title: say.Say("ask.search.figure"), Note: say.Say("ask.search.figure.advice"), Hits: hits, Inexact: true}
+	}
 
-	case missing != "" && len(hits) > 0 && (mainIsMissing || nearest):
-		title := say.Say("ask.search.missing.nearest", "terms", missing)
-		return Answer{Title: title, Note: advice, Hits: firstN(hits, maxNearest), Nearest: true}
-
-	case len(query) > 0 && x.isVague(r.Question, query):
-		if current == "" {
-			return Answer{Title: say.Say("ask.search.vague"), Note: advice, Nearest: true}
-		}
+	vague := len(query) > 0 && x.isVague(r.Question, query)
+	if vague && current != "" {
 		section := x.hits(lang, []string{current}, query, r)
-		return Answer{Title: say.Say("ask.search.section"), Hits: section, Nearest: true}
-
-	case len(hits) == 0:
-		return Answer{Title: say.Say("ask.search.none"), Note: advice}
-
-	case nearest || mainIsMissing || x.inPassing(query):
-		return Answer{Title: say.Say("ask.search.nearest"), Note: advice, Hits: hits, Nearest: true}
+		return Answer{Title: say.Say("ask.search.section"), Hits: section, Nearest: true, Inexact: true}
+	}
+	if len(hits) == 0 {
+		return Answer{Title: say.Say("ask.search.advice"), Nearest: vague, Inexact: true}
 	}
 
-	answer := Answer{Title: say.Say("ask.search.found", "n", strconv.Itoa(len(hits))), Hits: hits}
-	if missing != "" {
-		answer.Note = say.Say("ask.search.missing", "terms", missing)
+	return Answer{
+		Title:   say.Say("ask.search.found", "n", strconv.Itoa(len(hits))),
+		Hits:    hits,
+		Nearest: nearest || vague,
+		Inexact: resemblance(query, r.Question)[hits[0].URL] < exactLikeness,
 	}
-	return answer
 }
 
 // firstN returns at most n elements from the start of list.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -63,9 +64,9 @@ func TestSearchOfOwnLessons(t *testing.T) {
 		{"en", "zebra", "batch/first", "two zebras", "Not quoted"},
 		{"en", "giraffe", "batch/first", "Not quoted", "giraffes"},
 		{"en", "giraffe", "batch/second", "Three giraffes", "Not quoted"},
-		{"en", "walrus", "", "No section answers", "appears"},
-		{"en", "penguin", "", "No section answers", "A penguin"},
-		{"en", "albatross", "", "No section answers", "An albatross"},
+		{"en", "walrus", "", "", "appears"},
+		{"en", "penguin", "", "", "A penguin"},
+		{"en", "albatross", "", "", "An albatross"},
 	} {
 		got := fmt.Sprint(index.Search(c.lang, Request{Question: c.question, Lesson: "batch", Answered: []string{c.answered}}))
 		if !strings.Contains(got, c.want) || strings.Contains(got, c.absent) {
@@ -166,7 +167,14 @@ func TestFirstAnswer(t *testing.T) {
 		{"ms", "", "", "dua worker dapat kunci yang sama", "lesson/check-up#q-two-holders", "luput"},
 		{"zh", "", "", "两个进程拿到了同一把锁", "lesson/check-up#q-two-holders", "过期"},
 		{"en", "", "", "What happens if Redis crashes while I hold the lock?", "lesson/check-up#q-redis-crashes", "another client can acquire"},
-		{"en", "", "", "We oversold", "lesson/database-locks#q-oversold", "read the same stock"},
+		{"en", "", "", "We oversold", "lesson/database-locks#q-oversold", "List every change"},
+		{"ms", "", "", "Stok kami terlebih jual", "lesson/database-locks#q-oversold", ""},
+		{"zh", "", "", "库存超卖了", "lesson/database-locks#q-oversold", ""},
+		{"en", "", "", "My cron job ran twice", "lesson/run-once#q-ran-twice", ""},
+		{"ms", "", "", "Tugas cron saya berjalan dua kali", "lesson/run-once#q-ran-twice", ""},
+		{"zh", "", "", "定时任务执行了两次", "lesson/run-once#q-ran-twice", ""},
+		{"en", "", "", "my job takes longer than the lock TTL and runs twice", "lesson/how-long#q-outlasts", "key expires while the job is still running"},
+		{"en", "", "", "the lock expires while the job is still running", "lesson/how-long#q-outlasts", "key expires while the job is still running"},
 		{"en", "", "", "two requests with the same idempotency key both created an order", "lesson/locks-and-idempotency#q-same-key", "one atomic step"},
 		{"en", "", "", "the lock stays forever", "lesson/stuck-locks", "never expires"},
 		{"en", "", "", "lock is never released", "lesson/stuck-locks", "never expires"},
@@ -221,27 +229,49 @@ func TestNearestSectionsInsteadOfNothing(t *testing.T) {
 	}
 }
 
-func TestUntaughtSubjects(t *testing.T) {
-	for _, c := range []struct{ lang, question, title string }{
-		{"en", "When should I use WATCH/MULTI instead of a SETNX lock?", "“WATCH”"},
-		{"en", "how does a leaky bucket work", "No section answers"},
-		{"zh", "漏桶算法怎么实现？", "没有哪一节"},
-		{"zh", "Redis 怎么实现延时队列？", "没有哪一节"},
+func TestOnlyATitleOrAListedQuestionIsAnExactMatch(t *testing.T) {
+	for _, c := range []struct {
+		lang, question string
+		inexact        bool
+	}{
+		{"en", "What is a fencing token?", false},
+		{"en", "My cron job ran twice", false},
+		{"ms", "Tugas cron saya berjalan dua kali", false},
+		{"zh", "定时任务执行了两次", false},
+		{"en", "When should I use WATCH/MULTI instead of a SETNX lock?", true},
+		{"en", "how does a leaky bucket work", true},
+		{"zh", "Redis 怎么实现延时队列？", true},
+		{"en", "Kubernetes CronJob ran twice", true},
+		{"en", "ReplyError: ERR invalid expire time in 'set' command", true},
+		{"en", "stock went negative", true},
+		{"en", "we sold more tickets than we had", true},
+		{"en", "redis went down what now", true},
+		{"en", "customer was billed two times", true},
+		{"en", "lock never gets released", true},
+		{"ms", "kunci tersangkut", true},
+		{"en", "how do I export my progress", true},
 	} {
-		if answer := builtInIndex().Search(c.lang, Request{Question: c.question}); !answer.Nearest || !strings.Contains(answer.Title, c.title) {
-			t.Errorf("%q: got %+v", c.question, answer)
+		answer := builtInIndex().Answer(Request{Question: c.question}, &Context{Lang: c.lang})
+		if answer.Inexact != c.inexact {
+			t.Errorf("%q: Inexact = %t, want %t", c.question, answer.Inexact, c.inexact)
+		}
+
+		// The count of the hits is all that the search says about the course.
+		want := phrases()[c.lang].Say("ask.search.found", "n", strconv.Itoa(len(answer.Hits)))
+		if got := answer.Title + answer.Note; got != want {
+			t.Errorf("%q: the answer says %q, want %q", c.question, got, want)
 		}
 	}
 }
 
-func TestTyposAndSlangGetNoNotice(t *testing.T) {
+func TestTyposAndSlangStillMatch(t *testing.T) {
 	for question, lang := range map[string]string{
 		"why doesnt the watchdog renew my lock": "en",
 		"how does the watchdog realy work":      "en",
 		"看门狗是干啥的":                               "zh",
 		"token pagar tu apa ye":                 "ms",
 	} {
-		if answer := builtInIndex().Search(lang, Request{Question: question}); answer.Nearest || answer.Note != "" || len(answer.Hits) == 0 {
+		if answer := builtInIndex().Search(lang, Request{Question: question}); answer.Nearest || len(answer.Hits) == 0 {
 			t.Errorf("%q: got %+v", question, answer)
 		}
 	}

@@ -6,8 +6,6 @@ import (
 	"unicode"
 
 	"lockstep/server/course/glossary"
-	"lockstep/web/text/phrase"
-	"lockstep/web/text/words"
 )
 
 // Thresholds for deciding whether a question has a subject that the course can be searched for.
@@ -81,7 +79,7 @@ func (x *Index) hasSubject(question string, candidates []keyword) bool {
 	isName := func(k keyword) bool {
 		s := x.names[k.word]
 		knownName := !s.ordinary && (s.name || s.code)
-		return knownName || (len(k.matches) == 0 && asName(question, k.word) != "")
+		return knownName || (len(k.matches) == 0 && spellsAsName(question, k.word))
 	}
 
 	switch {
@@ -103,65 +101,16 @@ func (x *Index) isTerm(k keyword, question string) bool {
 	})
 }
 
-// asName returns a word as the question spells it, if that is like a name or a command, or else "".
-// A capital that only starts the question does not make a name.
-func asName(question, word string) string {
+// spellsAsName reports whether a question spells a word like a name or a command. A capital that
+// only starts the question does not make a name.
+func spellsAsName(question, word string) bool {
 	for i, written := range latinWord.FindAllString(question, -1) {
 		if !strings.EqualFold(written, word) || written == word {
 			continue
 		}
 		if i > 0 || written[1:] != word[1:] {
-			return written
+			return true
 		}
 	}
-	return ""
-}
-
-// missingTerms lists the names in a question that the course lacks, and reports whether unknown words
-// are its main term. Any other unknown word may be a typo or slang, so it is never listed, and is not
-// the main term of a question that has one of the course's.
-func (x *Index) missingTerms(say phrase.Catalog, question string, query []keyword) (list string, main bool) {
-	var named []string
-	unknown := 0
-	for _, k := range query {
-		if len(k.matches) > 0 {
-			continue
-		}
-		unknown++
-		if name := asName(question, k.word); name != "" {
-			named = append(named, say.Say("ask.search.term", "term", name))
-		}
-	}
-
-	main = isMain(unknown+len(named), query) // a name counts twice
-	if len(named) == 0 {
-		return "", main && !x.hasTerm(normalize(question))
-	}
-	return words.List(say, firstN(named, maxNearest)), main
-}
-
-// inPassing reports whether the course mentions a question's main term only once, in ordinary prose.
-func (x *Index) inPassing(query []keyword) bool {
-	mentionedOnce := 0
-	for _, k := range query {
-		if k.focus >= minSubjectFocus {
-			return false
-		}
-		if s := x.names[k.word]; k.uses == 1 && !s.name && !s.code {
-			mentionedOnce++
-		}
-	}
-	return len(query) > 1 && isMain(mentionedOnce, query)
-}
-
-// isMain reports whether n words are at least a third of a query, less the words that put any
-// question on this site.
-func isMain(n int, query []keyword) bool {
-	own := 0
-	for _, k := range query {
-		if !k.isSiteWord() {
-			own++
-		}
-	}
-	return n > 0 && 3*n >= own
+	return false
 }

@@ -18,6 +18,8 @@ import { offerHelpAfterAnswer } from "./help.js";
  * @property {string} lang
  */
 
+/** @typedef {{title: string, url: string}} Symptom */
+
 /**
  * @typedef {object} Answer
  * @property {string} title
@@ -26,6 +28,7 @@ import { offerHelpAfterAnswer } from "./help.js";
  * @property {Step[]} [steps]
  * @property {string} [hitsTitle]
  * @property {Hit[]} [hits] Related sections.
+ * @property {Symptom[]} [symptoms] They follow a result that is not an exact match.
  * @property {string[]} [screen] A description of what is on screen.
  * @property {boolean} [decisive] It explains the failure on screen.
  */
@@ -34,6 +37,10 @@ import { offerHelpAfterAnswer } from "./help.js";
 
 /** @type {Subject | undefined} What the chain on display is about. */
 let explained;
+/** @type {Answer | undefined} */
+let displayed;
+
+export const displayedAnswer = () => displayed;
 
 /** @param {Subject | undefined} subject */
 export function setChainSubject(subject) {
@@ -85,17 +92,28 @@ function stepItem(step, index, steps) {
   return create("li", { className: step.fault ? "ask-fault" : "" }, button);
 }
 
+/**
+ * @param {URL} target
+ * @param {string} title
+ */
+function linkTo(target, title) {
+  const isTopOfThisPage = !target.hash && target.pathname === location.pathname;
+  return create("a", { href: isTopOfThisPage ? "#lesson" : target.href }, title);
+}
+
 /** @param {Hit} hit */
 function hitItem({ url, locator = "", title, source, excerpt, lang }) {
   const target = new URL(url, base);
   target.hash += locator;
-  const isTopOfThisPage = !target.hash && target.pathname === location.pathname;
-  const link = create("a", { href: isTopOfThisPage ? "#lesson" : target.href }, title);
+  const link = linkTo(target, title);
   return create("li", { lang }, link, create("small", {}, source), create("p", {}, excerpt));
 }
 
+/** @param {Symptom} symptom */
+const symptomItem = ({ url, title }) => create("li", {}, linkTo(new URL(url, base), title));
+
 /** @param {Answer} answer */
-function bodyOf({ steps, hitsTitle, hits, screen }) {
+function bodyOf({ steps, hitsTitle, hits, screen, symptoms }) {
   const body = [];
   if (steps) {
     const chain = create("ol", { className: "ask-steps" }, ...steps.map(stepItem));
@@ -109,11 +127,16 @@ function bodyOf({ steps, hitsTitle, hits, screen }) {
     const lines = screen.map((line) => create("p", {}, line));
     body.push(create("details", { className: "ask-screen" }, summary, ...lines));
   }
+  if (symptoms) {
+    body.push(create("h3", {}, phrases.symptoms));
+    body.push(create("ul", { className: "ask-symptoms" }, ...symptoms.map(symptomItem)));
+  }
   return body;
 }
 
 /** @param {Answer} answer */
 export function showAnswer(answer) {
+  displayed = answer;
   const { title, source, note, screen, decisive } = answer;
   const code = source ? create("code", {}, source) : "";
   part("status").replaceChildren(create("b", {}, title), code, create("p", {}, note ?? ""));

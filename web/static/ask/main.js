@@ -3,6 +3,7 @@
 import { create, find } from "../../lib/dom.js";
 import { isLoaded, watchState } from "../../lib/figure.js";
 import { clearSelection, dropStaleChain } from "./answer.js";
+import { setUpBack } from "./back.js";
 import { input, panel, part, phrases, setTall } from "./elements.js";
 import { figureForQuestion, figures, markUsed, pictureInView } from "./figures.js";
 import { setUpHelp } from "./help.js";
@@ -65,6 +66,7 @@ function addWhyButton(figure) {
 setUpPanel();
 connectQuestions();
 setUpHelp();
+setUpBack();
 
 if (figures.length > 0) lockstepViewer.on("deselected", clearSelection);
 for (const figure of figures) {

@@ -5,7 +5,7 @@ import { stateOf, watchState } from "../../lib/figure.js";
 import { input, panel, part, phrases, setTall } from "./elements.js";
 import { currentFigure, figures, visibleHeight } from "./figures.js";
 import { offerHelp } from "./help.js";
-import { bindShortcut } from "./shortcut.js";
+import { bindShortcut, isOffered } from "./shortcut.js";
 
 const headerButton = byId("ask-open");
 const floatingButton = byId("ask-float");
@@ -44,6 +44,13 @@ function findAnchor(opener) {
   return text ?? currentFigure() ?? opener;
 }
 
+/** @param {boolean} open */
+function setOpen(open) {
+  panel.hidden = !open;
+  headerButton.ariaExpanded = String(open);
+  document.documentElement.classList.toggle("ask-docked", open);
+}
+
 /**
  * @param {boolean} open
  * @param {HTMLElement} opener
@@ -51,9 +58,7 @@ function findAnchor(opener) {
 function reflow(open, opener) {
   const anchor = findAnchor(opener);
   const { top } = anchor.getBoundingClientRect();
-  panel.hidden = !open;
-  headerButton.ariaExpanded = String(open);
-  document.documentElement.classList.toggle("ask-docked", open);
+  setOpen(open);
   scrollBy({ top: anchor.getBoundingClientRect().top - top, behavior: "instant" });
 }
 
@@ -68,6 +73,17 @@ export function openPanel(opener) {
   const byAskButton = opener === headerButton || opener === floatingButton;
   const startsTyping = figures.length === 0 || isSearching() || (byAskButton && !isTouch);
   (startsTyping ? input : part("why")).focus({ preventScroll: true });
+}
+
+/**
+ * Opens the panel as the learner left it. It does not scroll, because the browser restores the position.
+ * @param {boolean} searching
+ */
+export function reopenPanel(searching) {
+  if (!isOffered(headerButton)) return;
+  setSearching(searching);
+  setOpen(true);
+  updateManualLink();
 }
 
 function closePanel(opener = lastOpener) {

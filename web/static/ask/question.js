@@ -100,6 +100,8 @@ function showReply(answer, figure, run) {
     const figureNote = figure?.querySelector(".model-note")?.textContent;
     answer.note = [figureNote, answer.note].filter(Boolean).join("\n");
   }
+  // A learner who asks about the task on screen is not looking for a production problem.
+  if (answer.screen && !isSearching()) answer.symptoms = undefined;
   showAnswer(answer);
   part("form").parentElement?.scrollTo(0, 0);
   if (!answer.steps || !figure) return;

@@ -12,7 +12,7 @@ function isShortcut({ key, metaKey, ctrlKey, altKey, shiftKey }) {
  * Reports whether the page offers the button. On a phone, the rounds have it in the menu.
  * @param {HTMLElement} button
  */
-function isOffered(button) {
+export function isOffered(button) {
   const menu = document.getElementById("ask-in-menu")?.closest("nav");
   return [button, menu].some((el) => el?.getClientRects().length);
 }

@@ -161,7 +161,8 @@ func readRequest(w http.ResponseWriter, r *http.Request) (*request, error) {
 	if req.Solution && len(req.History) == 0 {
 		return nil, errors.New("a solution must follow a hint")
 	}
-	return &req, req.Validate()
+	req.ShortenQuestion()
+	return &req, nil
 }
 
 // identify returns the browser's anonymous id, setting its cookie if necessary.

@@ -63,7 +63,6 @@ func TestRejectedRequestsUseNoQuota(t *testing.T) {
 	for name, edit := range map[string]func(*request){
 		"solution before a hint": func(r *request) { r.Solution = true },
 		"bad link":               func(r *request) { r.Run = "?" },
-		"long question":          func(r *request) { r.Question = strings.Repeat("?", 20_000) },
 		"large body":             func(r *request) { r.History = []turn{{Answer: strings.Repeat("a", maxRequest)}} },
 	} {
 		req := about("late-charge")
@@ -74,6 +73,20 @@ func TestRejectedRequestsUseNoQuota(t *testing.T) {
 	}
 	if a := f.ask(about("late-charge")); a.result != resultOK {
 		t.Errorf("got %s", a.result)
+	}
+}
+
+func TestTheModelGetsOnlyTheStartOfALongQuestion(t *testing.T) {
+	f := start(t, says("Yes"))
+	req := about("late-charge")
+	req.Question = strings.Repeat("x", 20_000)
+	if a := f.ask(req); a.result != resultOK {
+		t.Fatalf("got %s, want %s", a.result, resultOK)
+	}
+
+	want := "Question: " + strings.Repeat("x", 500) + "\n"
+	if got := f.upstream.Requests()[0].Prompt(); !strings.Contains(got, want) {
+		t.Errorf("the prompt is %q, want it to have %q", got, want)
 	}
 }
 
