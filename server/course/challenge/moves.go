@@ -84,7 +84,7 @@ func Taps(say phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Ev
 	})
 	frame.Draw() // a message is a target only once it has been drawn
 
-	for _, target := range frame.Targets() {
+	for _, target := range linksFirst(frame.Targets()) {
 		t := rules.On(p.State(), target.Thing)
 		if t.Kind == "" {
 			continue
@@ -96,4 +96,18 @@ func Taps(say phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Ev
 		taps = append(taps, m)
 	}
 	return taps
+}
+
+// linksFirst puts the links before the machines. A room stores a ballot's moves in that order, so it
+// must not depend on which sign the picture draws on top.
+func linksFirst(targets []animation.Target) []animation.Target {
+	var links, others []animation.Target
+	for _, t := range targets {
+		if t.Thing.Kind == taptarget.Link {
+			links = append(links, t)
+		} else {
+			others = append(others, t)
+		}
+	}
+	return append(links, others...)
 }
