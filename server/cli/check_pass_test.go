@@ -59,7 +59,7 @@ func TestCheckJSONSaysWhatAPassTested(t *testing.T) {
 	}
 }
 
-// passwordLock has a password beside its finding, and in the comment that can allow it.
+// passwordLock has a password above its finding, and in the comment on that line.
 const passwordLock = `import Redis from 'ioredis';
 const redis = new Redis('redis://:hunter2hunter2@cache.example.org');
 export const release = (key) => redis.del(key); // COMMENT -- only on redis://app:hunter2hunter2@cache.example.org
@@ -73,7 +73,7 @@ func TestCheckMasksThePasswordInAURL(t *testing.T) {
 		status  int
 		want    string
 	}{
-		"the excerpt":             {"", []string{"--verbose"}, exitFailed, "new Redis('redis://:***@cache.example.org')"},
+		"the excerpt":             {"", []string{"--verbose"}, exitFailed, "only on redis://app:***@cache"},
 		"a SARIF's justification": {"lockstep-allow owner-only-release", []string{"--format", "sarif"}, exitOK, "redis://app:***@cache"},
 	} {
 		t.Run(name, func(t *testing.T) {

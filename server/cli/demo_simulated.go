@@ -11,7 +11,7 @@ import (
 
 // simulatedFlag belongs to the commands that start live demos.
 type simulatedFlag struct {
-	Simulated bool `help:"Run demos on simulated Redis, even if redis-server or valkey-server is installed."`
+	Simulated bool `env:"LOCKSTEP_SIMULATED" help:"Run demos on simulated Redis, even if redis-server or valkey-server is installed."`
 }
 
 // simulates reports whether a demo runs on simulated servers. It does not try the installed Redis, so
