@@ -6,7 +6,7 @@ func TestCheckNamesTheAssumedClientOfAnError(t *testing.T) {
 	const (
 		client = "import { createClient } from 'redis';\nconst redis = await createClient().connect();\n"
 		set    = "redis.set(name, crypto.randomUUID(), { condition: 'NX', expiration: { type: 'EX', seconds: 10 } })"
-		hint   = `Lockstep assumed node-redis 5. To choose another version, pass --client redis@6 or import "redis@6"`
+		hint   = `Lockstep assumed node-redis 5; for another version, import "redis@6", or pass --client redis@6`
 	)
 	for name, code := range map[string]string{
 		"a pair of functions": "export const lock = (name) => " + set + ";\nexport const unlock = (name) => redis.del(name);",

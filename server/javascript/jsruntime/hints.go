@@ -89,7 +89,7 @@ func (p *process) assumedVersionHint(thrown sobek.Value) string {
 		if imported && client.Assumed && strings.HasPrefix(innermost[1], c.files) {
 			next := client
 			next.Major++
-			return fmt.Sprintf("; Lockstep assumed %s. To choose another version, pass --client %s or import %q",
+			return fmt.Sprintf(" (Lockstep assumed %s; for another version, import %q, or pass --client %s on the command line)",
 				client.Title(), next, next)
 		}
 	}
