@@ -25,7 +25,7 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 		faults    = "lessons/code/tests/internal ^TestFaults$"
 		runOnce   = faults + "//^(run-once|control)$"
 		rooms     = "server/classroom/clustertest ^TestSmallFailover$"
-		demo      = "server/live/demo ^TestFailover$"
+		demo      = "server/live/demo ^TestOnRealRedis$"
 		java      = faults + "/^java$"
 	)
 	always := []string{
