@@ -27,7 +27,7 @@ driver.inline.refuse.delegated: "{function} only calls imported code that acquir
 driver.inline.refuse.failed: "{function} failed when Lockstep called it with stand-ins (stubs): {error}"
 driver.inline.refuse.unfinished: "{function} did not finish when Lockstep called it with stand-ins (stubs)."
 driver.inline.refuse.guard: "{function} did not reach a lock when Lockstep called it with stand-ins (stubs), because the condition at line {line} ended the call. Call it with real data in a test driver."
-driver.inline.refuse.loop: "This call may acquire a lock, but it is in a loop that acquired none when Lockstep ran {function}. The loop’s collection was probably empty. Move the body of the loop into a function that takes one item, or supply real data in a test driver."
+driver.inline.refuse.loop: "This call may acquire a lock, but it is in a loop that acquired none when Lockstep ran {function}. The loop’s collection was probably empty. Move the body of the loop into a function that takes one item, or supply real data in a test driver. A lockstep-allow comment has no effect here, because no lock was checked."
 driver.inline.refuse.keys-differ: "Two clients that called {function} used different keys, so they did not compete for one lock."
 driver.inline.refuse.shared: "{function} admits several clients to {key}, like a semaphore or a read lock. Check it with lockstep check --permits N, or write a test driver."
 driver.inline.refuse.too-many: "The file has too many functions that use a lock. {function} and those after it are not checked."

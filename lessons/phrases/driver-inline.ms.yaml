@@ -27,7 +27,7 @@ driver.inline.refuse.delegated: "{function} hanya memanggil kod yang diimport, y
 driver.inline.refuse.failed: "{function} gagal apabila Lockstep memanggilnya dengan pengganti: {error}"
 driver.inline.refuse.unfinished: "{function} tidak selesai apabila Lockstep memanggilnya dengan pengganti."
 driver.inline.refuse.guard: "{function} tidak sampai ke kunci apabila Lockstep memanggilnya dengan pengganti, kerana syarat pada baris {line} menamatkan panggilan itu. Panggil fungsi ini dengan data sebenar dalam pemacu."
-driver.inline.refuse.loop: "Panggilan ini mungkin memperoleh kunci, tetapi gelungnya tidak memperoleh sebarang kunci apabila Lockstep menjalankan {function}. Koleksi gelung itu mungkin kosong. Pindahkan isi gelung ke dalam fungsi yang menerima satu item, atau berikan data sebenar dalam pemacu."
+driver.inline.refuse.loop: "Panggilan ini mungkin memperoleh kunci, tetapi gelungnya tidak memperoleh sebarang kunci apabila Lockstep menjalankan {function}. Koleksi gelung itu mungkin kosong. Pindahkan isi gelung ke dalam fungsi yang menerima satu item, atau berikan data sebenar dalam pemacu. Komen lockstep-allow tiada kesan di sini kerana tiada kunci yang disemak."
 driver.inline.refuse.keys-differ: "Dua klien yang memanggil {function} menggunakan kunci yang berlainan, jadi mereka tidak bersaing."
 driver.inline.refuse.shared: "{function} membenarkan beberapa klien memegang {key}, seperti semafor atau kunci baca. Semak dengan lockstep check --permits N, atau tulis pemacu."
 driver.inline.refuse.too-many: "Fail ini mempunyai terlalu banyak fungsi yang menggunakan kunci. {function} dan fungsi selepasnya tidak disemak."

@@ -27,7 +27,7 @@ driver.inline.refuse.delegated: "{function} 只是调用了导入的代码，由
 driver.inline.refuse.failed: "Lockstep 用替代实现调用 {function} 时出错：{error}"
 driver.inline.refuse.unfinished: "Lockstep 用替代实现调用 {function} 时，它没有执行完。"
 driver.inline.refuse.guard: "Lockstep 用替代实现调用 {function} 时，第 {line} 行的条件提前结束了调用，没有执行到加锁。请在驱动代码中用真实数据调用它。"
-driver.inline.refuse.loop: "这处调用可能会获取锁，但 Lockstep 运行 {function} 时，它所在的循环没有获取任何锁。循环遍历的集合很可能是空的。请把循环体移到一个接收单个元素的函数中，或在驱动代码中提供真实数据。"
+driver.inline.refuse.loop: "这处调用可能会获取锁，但 Lockstep 运行 {function} 时，它所在的循环没有获取任何锁。循环遍历的集合很可能是空的。请把循环体移到一个接收单个元素的函数中，或在驱动代码中提供真实数据。lockstep-allow 注释在这里不起作用，因为还没有检查任何锁。"
 driver.inline.refuse.keys-differ: "两个调用 {function} 的客户端使用了不同的键，因此没有竞争同一把锁。"
 driver.inline.refuse.shared: "{function} 允许多个客户端同时持有 {key}，类似信号量或读锁。请用 lockstep check --permits N 检查，或自行编写驱动代码。"
 driver.inline.refuse.too-many: "这个文件中使用锁的函数太多，{function} 及其后的函数未检查。"

@@ -55,12 +55,69 @@ func TestCheckBlamesAnEmptyLoopForAMissedLock(t *testing.T) {
 const redis = new Redis();
 export async function billAll() {
   for (const id of await redis.smembers('due')) {
-    if (!(await redis.set('lock:' + id, 1, 'PX', 5000, 'NX'))) continue;
+    if (!(await redis.set('lock:' + id, 1, 'PX', 5000, 'NX'))) continue; // lockstep-allow mutual-exclusion
     await fetch('https://pay.example/' + id);
     await redis.del('lock:' + id);
   }
 }`)
 	expectOutput(t, []string{"check", file}, exitUsage, "my.js:5: This call may acquire a lock, but it is in a loop")
+	expectOutput(t, []string{"check", file}, exitUsage, "A lockstep-allow comment has no effect here")
+}
+
+// lockFunctions is a correct lock, as a wrapper and as a pair.
+const lockFunctions = `import Redis from 'ioredis';
+import { pay } from 'payments';
+const redis = new Redis(), UNLOCK = "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end";
+async function acquire(key, ttl) {
+  const token = crypto.randomUUID();
+  return (await redis.set(key, token, 'PX', ttl, 'NX')) && token;
+}
+const release = (key, token) => redis.eval(UNLOCK, 1, key, token);
+async function withLock(key, ttl, fn) {
+  const token = await acquire(key, ttl);
+  if (!token) return;
+  try { await fn(); } finally { await release(key, token); }
+}
+`
+
+func TestCheckJudgesTheBodyOfAnEmptyLoopOnceItIsAFunction(t *testing.T) {
+	t.Parallel()
+	const (
+		body   = "{\n  await withLock('lock:' + id, 5000, () => pay(id));\n}"
+		whole  = "async function one(id) " + body
+		passed = "The lock passed"
+		missed = "This call of one() gives the lock a key but never ran"
+	)
+	for name, tt := range map[string]struct {
+		function, call string
+		status         int
+		want           string
+	}{
+		"an item":              {whole, "await one(id)", exitOK, passed},
+		"an exported function": {"export " + whole, "await one(id.invoice)", exitOK, passed},
+		"a parameter too":      {"async function one(id, shop) " + body, "await one(id, shop)", exitOK, passed},
+		"a broken function":    {strings.Replace(whole, "() => pay(id)", "async () => { await pay(id); await redis.del('lock:' + id); }", 1), "await one(id)", exitFailed, "owner-only-release"},
+		"a computed key":       {whole, "await one(id + Math.random())", exitUsage, missed},
+		"a fallback":           {whole, "try { await one(id); } catch { await pay(id); }", exitUsage, missed},
+		"a computed variable":  {whole + "\nconst key = Math.random();", "await one(key)", exitUsage, missed},
+		"the caller's TTL":     {"async function one(id, ttl = 5000) " + strings.Replace(body, "5000", "ttl", 1), "await one(id, 30)", exitUsage, missed},
+		"a TTL in the data":    {"async function one(id, ttl) " + strings.Replace(body, "5000", "ttl", 1), "await one(id.invoice, id.ttl)", exitUsage, missed},
+		"the caller's work":    {"export const one = (id, fn) => withLock('lock:' + id, 5000, fn);", "await one(id, () => { pay(id); })", exitUsage, missed},
+		"an ignored result":    {"export const one = (id) => acquire('lock:' + id, 5000);", "await one(id);\nawait pay(id)", exitUsage, "never ran"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			loop := "\nexport async function billAll(shop) {\nfor (const id of await redis.smembers('due')) {\n" + tt.call + ";\n}\n}"
+			expectOutput(t, []string{"check", programFile(t, lockFunctions+tt.function+loop)}, tt.status, tt.want)
+		})
+	}
+}
+
+func TestCheckShowsAMissingArgumentAsUndefined(t *testing.T) {
+	t.Parallel()
+	file := programFile(t, lockFunctions+`const id = process.argv[2];
+if (!id) process.exit(2);
+await withLock('lock:' + id, 5000, () => pay(id));`)
+	expectOutput(t, []string{"check", file}, exitOK, "lock:undefined")
 }
 
 func TestCheckNamesUnawaitedWorkAndAnEarlyReadAsTheyAreWritten(t *testing.T) {

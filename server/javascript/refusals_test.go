@@ -30,6 +30,8 @@ func TestRefusalsCannotBeCaught(t *testing.T) {
 		{"uncaughtException", client + `process.on("uncaughtException", () => work()); r.call("spop", "s")`, "", spop},
 		{"late reply", ioredis + `await new Redis({commandTimeout: 50}).call("spop", "s")` + failOpen + "; process.exit()", `{"at":"0s","delay":{"msg":"A/1/spop<n1","by":"5s"}}`, spop},
 		{"method of ioredis", client + `try { await r.spopBuffer("s") } catch {} await work()`, "", "exception@2 Error: The spopBuffer method of ioredis is not supported"},
+		{"auth of ioredis", client + `await r.auth("secret")`, "", "exception@2 Error: The auth method of ioredis is not supported"},
+		{"auth of node-redis", redis + `await r.auth({password: "secret"})`, "", "exception@2 Error: The auth method of node-redis is not supported"},
 		{"method of node-redis", redis + `try { r.multi().SPOP_COUNT("s", 2) } catch {} await work()`, "", "exception@2 Error: The SPOP_COUNT method of node-redis is not supported"},
 		{"too many hosts", ioredis + `try { [1, 2, 3, 4].map(port => new Redis(port)) } catch {} await work()`, "", "exception@2 Error: cannot connect to localhost:4"},
 		{"huge command", client + `await r.set("k", "v".repeat(200000))` + failOpen, "", "exception@2 Error: a command that is empty or larger than 128 KiB is not supported"},

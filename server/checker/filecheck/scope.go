@@ -56,7 +56,7 @@ type TestedCall struct {
 type UnrunCall struct {
 	Line     int
 	Function string   // such as "withLock()"
-	GivesKey bool     // some of its arguments go into the key
+	GivesKey bool     // some of its arguments go into the key, and no path stands in for it
 	Key      []string // the expressions that go into the key, as the source writes them; nil if they are unknown
 	WholeKey bool     // the only one of them is the key
 }
@@ -76,7 +76,7 @@ func (c *checker) scopeOf(o *Outcome, calls []coverage.LockCall) Scope {
 	for _, at := range o.Report.Evidence.Called {
 		scope.Ran = append(scope.Ran, lockcheck.Position{File: at.File, Line: at.Line})
 	}
-	scope.Unrun = c.unrunCalls(calls, o.Unreached)
+	scope.Unrun = c.unrunCalls(calls, o.Unreached, checked)
 	return scope
 }
 
@@ -171,7 +171,7 @@ func namedKey(key string, names map[string]string) string {
 }
 
 // unrunCalls returns the calls that did not run, except on the lines that are listed as unreached.
-func (c *checker) unrunCalls(calls []coverage.LockCall, unreached []Unreached) (unrun []UnrunCall) {
+func (c *checker) unrunCalls(calls []coverage.LockCall, unreached []Unreached, paths []*Path) (unrun []UnrunCall) {
 	calls = filter.All(calls, func(call coverage.LockCall) bool {
 		at := lockcheck.Position{File: call.File, Line: call.Line}
 		return !call.Ran && !slices.ContainsFunc(unreached, func(u Unreached) bool { return u.Position == at })
@@ -182,7 +182,19 @@ func (c *checker) unrunCalls(calls []coverage.LockCall, unreached []Unreached) (
 
 	source := newCallSource(c.files.Files[0].Source)
 	for _, call := range calls {
-		unrun = append(unrun, source.describe(call))
+		described := source.describe(call)
+		if slices.ContainsFunc(paths, func(p *Path) bool { return p.standsInFor(call) }) {
+			described.GivesKey = false
+		}
+		unrun = append(unrun, described)
 	}
 	return unrun
+}
+
+// standsInFor reports whether a path shows all that a call could. The call passes only data, which the
+// driver has made up, to a function that has its own TTL, does its own work and releases the lock.
+func (p *Path) standsInFor(call coverage.LockCall) bool {
+	callsSame := strings.HasSuffix("."+p.Name, "."+call.Name+"()")
+	isWhole := p.ReplacedWork != nil && !p.KeepsKey && p.caller() == ByProgram
+	return call.OnlyData && callsSame && isWhole && !p.testedCall(nil).AssumedTTL
 }

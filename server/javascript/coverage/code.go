@@ -18,6 +18,7 @@ type code struct {
 	calls     []*call // in the user's files
 	sites     []*call // the calls that may write to Redis
 	repeaters []any   // the timers and the while loops
+	alone     []any   // the calls that are the whole body of a for…of loop or of a function
 	bypasses  []*bypass
 	scripts   []script
 
@@ -62,6 +63,8 @@ type function struct {
 type scope struct {
 	parent    *scope
 	variables map[string]value // a parameter has no expression
+	items     []string         // the variables of its for…of loops
+	inputs    []string         // its parameters that have no default
 }
 
 // A value is an expression with its surroundings.

@@ -25,6 +25,10 @@ type LockCall struct {
 	Depth  int    `json:",omitempty"` // the number of functions between the call and the command
 	Ran    bool   `json:",omitempty"`
 	Key    KeySource
+
+	// OnlyData is set if the caller only hands on data, as in one(id) for each id of a list. The source then
+	// decides nothing about the arguments, and has no code beside the call, such as a fallback.
+	OnlyData bool `json:",omitempty"`
 }
 
 const (
@@ -108,6 +112,8 @@ func (c *code) lockCalls(r Request) (calls []LockCall) {
 				Depth:  found.depth,
 				Ran:    search.called[found.calledPlace()],
 				Key:    found.key,
+
+				OnlyData: slices.Contains(c.alone, any(found.node)) && search.passesOnlyData(found.call),
 			})
 		}
 	}

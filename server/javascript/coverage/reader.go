@@ -47,6 +47,11 @@ func (r *reader) walk(root any, in *function, s *scope, class *ast.ClassLiteral)
 			r.noteBypass(n, in, s)
 		case *ast.WhileStatement, *ast.DoWhileStatement:
 			r.repeaters = append(r.repeaters, n)
+		case *ast.ForOfStatement:
+			r.noteBody(n.Body)
+			if item, declares := n.Into.(*ast.ForDeclaration); declares {
+				s.items = append(s.items, syntax.Name(item.Target))
+			}
 		case *ast.ReturnStatement:
 			in.result = append(in.result, value{n.Argument, s})
 		case *ast.CallExpression:
@@ -84,6 +89,9 @@ func (r *reader) enter(node any, in *function, outer *scope, class *ast.ClassLit
 	s := &scope{parent: outer, variables: make(map[string]value)}
 	for _, p := range parameters.List {
 		s.variables[syntax.Name(p.Target)] = value{}
+		if p.Initializer == nil {
+			s.inputs = append(s.inputs, syntax.Name(p.Target))
+		}
 	}
 	s.variables[syntax.Name(parameters.Rest)] = value{}
 
@@ -96,7 +104,28 @@ func (r *reader) enter(node any, in *function, outer *scope, class *ast.ClassLit
 			in.result = []value{{concise.Expression, s}}
 		}
 	}
+	r.noteBody(body)
 	r.walk(body, in, s, class)
+}
+
+// noteBody records the call that a body consists of, if it has nothing else.
+func (r *reader) noteBody(body any) {
+	switch n := body.(type) {
+	case *ast.BlockStatement:
+		if len(n.List) == 1 {
+			r.noteBody(n.List[0])
+		}
+	case *ast.ExpressionStatement:
+		r.noteBody(n.Expression)
+	case *ast.ExpressionBody:
+		r.noteBody(n.Expression)
+	case *ast.ReturnStatement:
+		r.noteBody(n.Argument)
+	case *ast.AwaitExpression:
+		r.noteBody(n.Argument)
+	case *ast.CallExpression:
+		r.alone = append(r.alone, n)
+	}
 }
 
 // noteCall records a call of a named function or method in the user's files.
