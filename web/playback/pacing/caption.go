@@ -64,9 +64,10 @@ func (m Moment) Landed(c *Caption) bool { return m.Happened > c.Event && m.At+to
 // returns one without words.
 func (m Moment) Caption() Caption {
 	all := m.Script.Captions
+	at := max(m.At, tolerance) // the lead of a run's first message, which leaves then, shows from the start
 	appeared := sort.Search(len(all), func(i int) bool {
 		c := &all[i]
-		return !m.Landed(c) && (c.From > m.At || c.Lead.Empty())
+		return !m.Landed(c) && (c.From > at || c.Lead.Empty())
 	})
 	if appeared == 0 {
 		return Caption{}

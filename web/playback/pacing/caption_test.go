@@ -33,6 +33,14 @@ func TestCaptionsComeWithTheirEvents(t *testing.T) {
 	}
 }
 
+func TestARunThatOpensWithARequestHasACaptionAtItsStart(t *testing.T) {
+	voice := keyevents.Voice{Words: coursetest.Phrases(t, "en")}
+	c := Moment{Script: script(t, "foreign-release", 0), Happened: 1}.Caption()
+	if got, want := voice.Say(c.Lead, c.Result), "A asks for the lock."; got != want {
+		t.Errorf("the caption at the start is %q, want %q", got, want)
+	}
+}
+
 // firstMovement returns when the first thing that caption i names moves.
 func firstMovement(s *Script, i int) walltime.Span {
 	c := s.Captions[i]
