@@ -55,7 +55,7 @@ func TestAClassRecordsATalkAsItsRoomDoes(t *testing.T) {
 	if err := os.CopyFS(data, os.DirFS("testdata/class-talk")); err != nil {
 		t.Fatal(err)
 	}
-	root := serveWithPrefix(t, "/", "--data", data).address
+	root := serveWithPrefix(t, "/", "--data", data, "--watch", "--addr", "127.0.0.1:0").address
 	instructor, invitation := createClass(t, root)
 	const csvJS = `fetch("results.csv").then((reply) => reply.text())`
 	header := strings.TrimSpace(eval[string](instructor.tab, csvJS))

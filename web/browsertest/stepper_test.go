@@ -160,6 +160,7 @@ func TestStepperResumesAPausedClientAtATap(t *testing.T) {
 		t.Run(page, func(t *testing.T) {
 			g := waitStage(open(t, f.address+"en/play/"+page, stepperLaptop))
 			g.pressStep(1)
+			g.waitShown("[data-mode=paused] .step-caption", "A pauses") // a redraw can swallow a slow click
 			g.clickOn(`#stage [aria-label="Resume A"]`)
 			g.waitShown(".step-caption", "A resumes")
 		})
