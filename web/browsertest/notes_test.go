@@ -38,12 +38,19 @@ const measureNotesJS = `(async (talk, lang, say) => {
 	const notesOf = (page) => [...page.querySelectorAll(".slide-notes")];
 	const longest = (texts) => texts.reduce((a, b) => (b.length > a.length ? b : a));
 	const page = await load();
-	const keys = Object.keys(say);
-	const step = longest(keys.map((key) => keys.filter((part) => (part + ".").startsWith(key + ".")).map((part) => say[part]).join(" ")));
-	const remedy = longest(keys.filter((key) => /\.(remedy|commands)$/.test(key)).map((key) => say[key]));
-	for (const {outerHTML, dataset: {key}} of notesOf(page)) {
-		const live = '<div id="live-notes"><p>' + step + '</p></div>' + outerHTML + '<div id="live-remedy"><p>' + remedy + '</p><pre>1\n2\n3</pre></div>';
-		measure(key, key.startsWith("demo:") ? live : outerHTML);
+	const keys = Object.keys(say).filter((key) => key.startsWith("demo.notes."));
+	const isPartOf = (key, part) => part === key || (part.startsWith(key + ".") && !part.endsWith(".simulated"));
+	const step = longest(keys.map((key) => keys.filter((part) => isPartOf(key, part)).map((part) => say[part]).join(" ")));
+	const longestOf = (pattern) => longest(Object.keys(say).filter((key) => pattern.test(key)).map((key) => say[key]));
+	const remedies = ["<p>" + longestOf(/\.remedy\b/) + "</p>", "<p>" + longestOf(/\.commands$/) + "</p><pre>1\n2\n3</pre>"];
+	for (const note of notesOf(page)) {
+		const {key} = note.dataset;
+		measure(key, note.outerHTML);
+		if (!key.startsWith("demo:")) continue;
+		note.firstElementChild.textContent = longestOf(/^demo\.lead\.live/); // in place of an earlier run's lead
+		for (const remedy of remedies) {
+			measure(key, '<div id="live-notes"><p>' + step + '</p></div>' + note.outerHTML + '<div id="live-remedy">' + remedy + '</div>');
+		}
 	}
 	for (const {dataset: {scene}} of page.querySelectorAll("template[data-rounds]")) {
 		const socket = new WebSocket(address.replace("http", "ws").replace("/en/", "/") + "/ws?lang=en&role=drive");
@@ -67,7 +74,7 @@ func TestEveryBuiltInNoteIsVisibleDuringAPoll(t *testing.T) {
 	for lang, catalog := range catalogs {
 		demoNotes[lang] = make(map[string]string)
 		for key, text := range catalog {
-			if strings.HasPrefix(key, "demo.notes.") {
+			if strings.HasPrefix(key, "demo.notes.") || strings.HasPrefix(key, "demo.lead.") {
 				demoNotes[lang][key] = text
 			}
 		}
