@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -29,6 +30,14 @@ func TestReleasedStepsAndCommandsOpen(t *testing.T) {
 	b := blankTab(t, desktop)
 	for _, page := range releasedPages(t, "1af4e51") {
 		b.navigate(root + page.Address)
+
+		// B's attempt now takes one press. The link opens within it, and the rest of that press shows its values.
+		if i := slices.Index(page.Clients, "B decide"); i >= 0 {
+			b.waitShown(".step-caption", "B asks for the lock")
+			b.waitForText("#stage [data-part=clock]", "11.050")
+			b.pressStep(1)
+			page.Clients[i] = "B hold"
+		}
 		b.waitSharedPage(page)
 
 		if path, _, _ := strings.Cut(page.Address, "#"); path == "/en/play/try-redis" {

@@ -26,8 +26,8 @@ func TestScenarioPlaysToItsHarm(t *testing.T) {
 	t.Parallel()
 	g := stage{figure{open(t, serve(t).address+"en/play/failover", movingLaptop), "stage"}}
 	g.waitMode("playing")
+	g.setSpeed("10")
 	g.speedUp()
-	eval[bool](g.tab, `(speed => (speed.selectedIndex = speed.length - 1, speed.dispatchEvent(new Event("change", {bubbles: true}))))(`+g.part("speed")+`)`)
 	g.waitForText("[data-mode=paused][data-decided] .verdict", "oversold")
 	g.waitForText(".host", "copy lost")
 	g.waitForText(".scenario-story [aria-current]", "already sold")
