@@ -17,7 +17,6 @@ type testServer = clitest.Server
 
 var (
 	mustRun            = clitest.Main(cli.Run).MustRun
-	serve              = clitest.Main(cli.Run).Serve
 	serveWithoutExpiry = clitest.Main(cli.Run).ServeWithoutExpiry
 	mustSucceed        = clitest.MustSucceed
 	wantContains       = clitest.WantContains
