@@ -153,7 +153,7 @@ func testContinueShowsTheFiveSteps(t *testing.T, s screen) {
 	g.click("continue")
 	g.waitForText("#scene-1 .guide-step", "0/5")
 	playSteps()
-	g.wait(`document.querySelectorAll("#scene-1 [data-part^=released]").length === 5`)
+	g.waitForText("#scene-1 [data-part^=pill]", "DEL")
 }
 
 func TestClickerPlaysOneOfRedlocksSteps(t *testing.T) {
