@@ -14,9 +14,23 @@ const WhatFailover = "failover"
 // The reasons for which a sentinel refuses the command, as values of Event.Why.
 const (
 	WhyFailoverArguments  = "one name required"
-	WhyFailoverInProgress = "failover in progress" // INPROG
-	WhyFailoverNoReplica  = "no good replica"      // NOGOODSLAVE
+	WhyFailoverInProgress = "failover in progress"
+	WhyFailoverNoReplica  = "no good replica"
 )
+
+// FailoverError returns the text of Sentinel's error reply for one of those reasons. It reports false
+// for any other reason, such as the empty one of an accepted command.
+func FailoverError(why string) (text string, refused bool) {
+	switch why {
+	case WhyFailoverArguments:
+		return "ERR wrong number of arguments for 'sentinel|failover' command", true
+	case WhyFailoverInProgress:
+		return "INPROG Failover already in progress", true
+	case WhyFailoverNoReplica:
+		return "NOGOODSLAVE No suitable replica to promote", true
+	}
+	return "", false
+}
 
 // FailoverCommand returns the command's arguments. A world has one primary, so any name would select it.
 func FailoverCommand() []string { return []string{"SENTINEL", "FAILOVER", "mymaster"} }

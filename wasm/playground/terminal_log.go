@@ -128,26 +128,16 @@ func (r *logReader) readFault(fault *trace.Event) {
 	case fault.Why == trace.WhyNodeDown:
 		r.settle(logLine{classFailed, connectionRefused}, isCause)
 	case fault.What == trace.WhatFailover:
-		for _, x := range r.settle(replyLine("SENTINEL", failoverReply(fault.Why)), isCause) {
+		reply := "OK"
+		if text, refused := trace.FailoverError(fault.Why); refused {
+			reply = "(error) " + text
+		}
+		for _, x := range r.settle(replyLine("SENTINEL", reply), isCause) {
 			x.answered = true
 		}
 	default:
 		r.settle(logLine{classFailed, r.run.narration(r.phrases, r.run.player.StepOf(fault.Seq)).Text}, isCause)
 	}
-}
-
-// failoverReply returns what a sentinel replied to SENTINEL FAILOVER, given the trace's reason for a refusal.
-// The viewer cannot ask package sentinel, which would link fmt and os.
-func failoverReply(refusal string) string {
-	switch refusal {
-	case trace.WhyFailoverInProgress:
-		return "(error) INPROG Failover already in progress"
-	case trace.WhyFailoverNoReplica:
-		return "(error) NOGOODSLAVE No suitable replica to promote"
-	case trace.WhyFailoverArguments:
-		return "(error) ERR wrong number of arguments for 'sentinel|failover' command"
-	}
-	return "OK"
 }
 
 func replyLine(command, reply string) logLine {

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"lockstep/sim/run"
-	"lockstep/sim/sentinel"
 	"lockstep/sim/trace"
 	"lockstep/web/playground/tap"
 )
@@ -168,12 +167,4 @@ func TestTimeRunsWhileAReplyIsDue(t *testing.T) {
 	r.idle(40)
 	r.wantLogEnd("n1> BLPOP q 30", "(nil)")
 	r.wantTimeNote("until your next action")
-}
-
-func TestFailoverRepliesAreTheSentinels(t *testing.T) {
-	for _, refusal := range []string{"", trace.WhyFailoverInProgress, trace.WhyFailoverNoReplica, trace.WhyFailoverArguments} {
-		if got, want := failoverReply(refusal), sentinel.FailoverReply(refusal).String(); got != want {
-			t.Errorf("%q: got %q, want %q", refusal, got, want)
-		}
-	}
 }
