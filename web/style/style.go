@@ -13,6 +13,10 @@ var (
 	simple string
 	//go:embed 42-chart.css
 	chart string
+	//go:embed motion-exchange.css
+	exchange string
+	//go:embed motion-ttl.css
+	ttl string
 	//go:embed strip-picture.css
 	strips string
 	//go:embed 45-space.css
@@ -23,4 +27,4 @@ var (
 func Space() string { return tokens + scene + space }
 
 // Scene returns the CSS of a standalone picture of a scene.
-func Scene() string { return tokens + scene + simple + chart + strips }
+func Scene() string { return tokens + scene + simple + chart + exchange + ttl + strips }

@@ -12,8 +12,8 @@ import (
 	"lockstep/web/text/phrase"
 )
 
-// A pen draws the picture's marks. Their colors are in 41-motion.css. Most take the color of the
-// enclosing group: a client's, or one of the tones "ink", "edge", "amber" and "harm".
+// A pen draws the picture's marks. Their colors are in 41-motion.css and motion-*.css. Most take the color
+// of the enclosing group: a client's, or one of the tones "ink", "edge", "amber" and "harm".
 type pen struct {
 	*draw.Picture
 	*space
