@@ -66,22 +66,22 @@ func (x *exchange) competesWith(request *pacing.Flight) bool {
 	return bothAcquire && x.began().Sub(request.T) <= sameMoment
 }
 
-// inExchange reports whether a message is a request of the news, or the reply to one.
+// inExchange reports whether a message is a request in one of the subject's exchanges, or the reply to one.
 func (f *Frame) inExchange(message *pacing.Flight) bool {
 	includes := func(c call) bool { return c.request == message || c.request.Counterpart == message }
-	return slices.ContainsFunc(f.news.exchanges, func(x *exchange) bool { return slices.ContainsFunc(x.calls, includes) })
+	return slices.ContainsFunc(f.subject.exchanges, func(x *exchange) bool { return slices.ContainsFunc(x.calls, includes) })
 }
 
-// exchangesWith reports whether the news is an exchange between a client and a machine or resource.
+// exchangesWith reports whether the subject has an exchange between a client and a machine or resource.
 func (f *Frame) exchangesWith(client, other string) bool {
-	return slices.ContainsFunc(f.news.exchanges, func(x *exchange) bool {
+	return slices.ContainsFunc(f.subject.exchanges, func(x *exchange) bool {
 		return x.client() == client && x.request().To == other
 	})
 }
 
-// hasRival reports whether the news is another client's exchange with the nodes.
+// hasRival reports whether the subject has another client's exchange with the nodes.
 func (f *Frame) hasRival(client string) bool {
-	return slices.ContainsFunc(f.news.exchanges, func(x *exchange) bool {
+	return slices.ContainsFunc(f.subject.exchanges, func(x *exchange) bool {
 		return x.client() != client && f.state.Node(trace.NodeID(x.request().To)) != nil
 	})
 }
@@ -106,7 +106,7 @@ func (f *Frame) answered(c call) bool {
 
 // exchangeWires draws the wire of each call, as far as its request has come. It is dotted if no reply will come.
 func (f *Frame) exchangeWires() {
-	for _, x := range f.news.exchanges {
+	for _, x := range f.subject.exchanges {
 		f.part("exchange", x.client(), f.who(x.client()).Class)
 		for _, c := range x.calls {
 			request := c.request
@@ -136,7 +136,7 @@ func (f *Frame) isMinor(x *exchange, c call) bool {
 	if len(x.calls) == 1 {
 		return false
 	}
-	if len(f.news.exchanges) > 1 {
+	if len(f.subject.exchanges) > 1 {
 		return !f.landed(c.request) || c.request.Effect == nil || !c.request.Effect.OK
 	}
 	return f.answered(c) && !c.request.Counterpart.OK && f.successes(x) > 0
@@ -212,12 +212,12 @@ func (f *Frame) answer(c call, shown func(*pacing.Flight) bool) string {
 // placePills chooses the text of each exchange's pill, and reserves its resting place. Where the whole text has
 // no room, the pill names only the command. Where even that has none, the wires stay without a pill.
 func (f *Frame) placePills() {
-	for _, x := range f.news.exchanges {
+	for _, x := range f.subject.exchanges {
 		if !f.hasPill(x) {
 			continue
 		}
 
-		room := min(f.width/float64(len(f.news.exchanges))-pillWidth("")-2, f.width*2/3)
+		room := min(f.width/float64(len(f.subject.exchanges))-pillWidth("")-2, f.width*2/3)
 		for _, text := range [...]string{f.fit("strong", room, f.pillText(x)), f.text(x.request())} {
 			if at, ok := f.restingPlace(x, pillWidth(text)); ok {
 				x.text = text
@@ -287,7 +287,7 @@ func (f *Frame) middleRequest(x *exchange) *pacing.Flight {
 
 // pills draws the pill of each exchange that has one.
 func (f *Frame) pills() {
-	for _, x := range f.news.exchanges {
+	for _, x := range f.subject.exchanges {
 		if x.text == "" {
 			continue
 		}
@@ -309,7 +309,7 @@ func (f *Frame) pills() {
 func (f *Frame) clearOfPills(at point) float64 {
 	const fadeDistance = 10
 	alpha := 1.
-	for _, x := range f.news.exchanges {
+	for _, x := range f.subject.exchanges {
 		if x.text != "" {
 			distance := max(math.Abs(at.x-x.at.x)-pillWidth(x.text)/2, math.Abs(at.y-x.at.y)-pillHeight/2)
 			alpha = min(alpha, clamp(distance/fadeDistance))

@@ -149,7 +149,7 @@ func TestAStepWithoutARequestIsWrittenOnItsClient(t *testing.T) {
 	}
 }
 
-func TestAReplyJoinsItsRequestAndStaysUntilTheNextNews(t *testing.T) {
+func TestAReplyJoinsItsRequestAndStaysUntilTheNextSubject(t *testing.T) {
 	p, o := load(t, "first-lock"), Options{Words: coursetest.Phrases(t, "en")}
 	flights := p.Moment().Script.Flights
 	i := slices.IndexFunc(flights, isRefusal)
@@ -177,7 +177,7 @@ func TestNoPillTellsAReplyBeforeItIsSent(t *testing.T) {
 		p := load(t, name)
 		for at := walltime.Span(0); at < p.Length(); at += 150 * walltime.Millisecond {
 			f := frameAt(p, at, o)
-			for _, x := range f.news.exchanges {
+			for _, x := range f.subject.exchanges {
 				early := func(c call) bool { return !c.request.Lost && c.request.Arrive > f.state.T }
 				if strings.Contains(x.text, "→") && slices.ContainsFunc(x.calls, early) {
 					t.Fatalf("%s at %v: %q is drawn before its request has arrived", name, f.now, x.text)

@@ -99,7 +99,7 @@ func (f *Frame) loweredGateLabel(r *trace.ResourceState, bar box, alpha float64)
 		text = labels.FirstTokens(f.state, r)
 	}
 	issuesToken := func(x *exchange) bool { return x.request().To == r.ID && x.request().Purpose == trace.ToNumber }
-	if slices.ContainsFunc(f.news.exchanges, issuesToken) {
+	if slices.ContainsFunc(f.subject.exchanges, issuesToken) {
 		text = labels.Text{} // the state learns of the token only when its client holds the lock
 	}
 

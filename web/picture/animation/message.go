@@ -315,7 +315,7 @@ func (f *Frame) avoidLabels(x *pacing.Flight, at point) (_ point, rests bool) {
 // iconOnly reports whether a message is an icon without words, because it is one of many, or
 // because its words are in the pill of its exchange.
 func (f *Frame) iconOnly(x *pacing.Flight) bool {
-	amongRivals := len(f.news.exchanges) > 1 // their pills would meet
+	amongRivals := len(f.subject.exchanges) > 1 // their pills would meet
 	if !x.Slow && (amongRivals || (x.IsReply && !x.Lost)) && f.inExchange(x) {
 		return true
 	}

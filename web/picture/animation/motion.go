@@ -11,7 +11,7 @@
 //   - A box is the rectangle of a machine or a resource, and a card is its background.
 //   - A wire is the curve between two boxes. A tie is a colored wire, such as that from a holder to its key.
 //   - A flight is a message that the script animates, and a cue is an event with its place in the script.
-//   - The news is what has happened last. It is often an exchange: a client's command, and the replies to it.
+//   - A frame's subject is its latest exchange or event. An exchange is a client's command, and the replies to it.
 //   - A pill is a text on a rounded background, and a sign is an icon on a disc.
 //   - A gate is the bar above a resource that stands for its guard.
 //   - A tone is a CSS class that sets a color.
@@ -64,7 +64,7 @@ type Frame struct {
 
 	flights  []*pacing.Flight // the messages that are still drawn, in the order in which they left
 	pending  []pending        // with details, the state's other undelivered messages
-	news     news
+	subject  subject
 	faults   []faultyLink
 	followed *string          // see followedKey; nil until it is needed
 	places   map[string]point // where each message was drawn; nil unless they are targets
@@ -102,7 +102,7 @@ func New(p *draw.Picture, st *trace.State, t trace.Time, o Options) *Frame {
 	if o.Detailed {
 		f.findPending()
 	}
-	f.news = f.findNews()
+	f.subject = f.findSubject()
 	return f
 }
 

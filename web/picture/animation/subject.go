@@ -15,23 +15,23 @@ const sameMoment = 20 * trace.Millisecond
 // maxRivals is the most clients whose simultaneous requests for the lock have a pill each.
 const maxRivals = 3
 
-// news is what has happened last. The frame shows it until something else happens, so that it can be read
-// without its caption. It has exchanges, as when B asks n4 for the lock, or else events, as when a key
-// expires on five nodes.
-type news struct {
+// A subject holds the latest exchanges, as when B asks n4 for the lock, or else the latest events, as when
+// a key expires on five nodes. A frame shows its subject until something else happens, so that it can be
+// read without its caption.
+type subject struct {
 	exchanges []*exchange  // the latest first; the others are those of its rivals
 	events    []pacing.Cue // of one kind, the latest first
 }
 
-// findNews reads the past backward, as far as it belongs to the latest exchange or event.
-func (f *Frame) findNews() (n news) {
+// findSubject reads the past backward, as far as it belongs to the latest exchange or event.
+func (f *Frame) findSubject() (s subject) {
 	var step *pacing.Cue // in the stepper, the last event, if it is in a client's own code
 	var movedOn []string // the clients that have since begun another phase
 
 	past := f.past()
 	for i := len(past) - 1; i >= 0; i-- {
 		cue := &past[i]
-		if len(n.exchanges) > 0 && n.exchanges[0].began().Sub(cue.T) > sameMoment {
+		if len(s.exchanges) > 0 && s.exchanges[0].began().Sub(cue.T) > sameMoment {
 			break
 		}
 		if f.opts.Stepping && cue.Seq < f.opts.Opens {
@@ -39,13 +39,13 @@ func (f *Frame) findNews() (n news) {
 		}
 
 		if bounced(cue) || f.endsStory(cue) {
-			return n
+			return s
 		}
 		if isIncident(cue) {
-			if len(n.exchanges) == 0 {
-				n.events = series(past[:i+1])
+			if len(s.exchanges) == 0 {
+				s.events = series(past[:i+1])
 			}
-			return n
+			return s
 		}
 
 		if cue.Kind == trace.Phase && !slices.Contains(movedOn, cue.Who) {
@@ -54,15 +54,15 @@ func (f *Frame) findNews() (n news) {
 		if f.opts.Stepping && i == len(past)-1 && cue.Flight == nil && f.isClient(cue.Who) {
 			step = cue
 		}
-		if request := requestOf(cue); f.isNews(request) && (step == nil || step.Who == request.From) {
-			n.add(request, cue.Kind == trace.Timeout, slices.Contains(movedOn, request.From))
+		if request := requestOf(cue); f.formsExchange(request) && (step == nil || step.Who == request.From) {
+			s.add(request, cue.Kind == trace.Timeout, slices.Contains(movedOn, request.From))
 		}
 	}
 
-	if len(n.exchanges) == 0 && step != nil {
-		n.events = []pacing.Cue{*step}
+	if len(s.exchanges) == 0 && step != nil {
+		s.events = []pacing.Cue{*step}
 	}
-	return n
+	return s
 }
 
 // bounced reports whether a cue is about a request that a gate has rejected. The bounce shows that exchange.
@@ -109,18 +109,18 @@ func requestOf(cue *pacing.Cue) *pacing.Flight {
 	return cue.Flight
 }
 
-// isNews reports whether a request, which may be nil, is drawn as part of an exchange.
-func (f *Frame) isNews(request *pacing.Flight) bool {
+// formsExchange reports whether a request, which may be nil, is drawn as part of an exchange.
+func (f *Frame) formsExchange(request *pacing.Flight) bool {
 	if request == nil || !f.isClient(request.From) || !f.has(request.From) || !f.has(request.To) {
 		return false
 	}
-	return f.opts.Stepping || f.isTold(request)
+	return f.opts.Stepping || f.replacesExchange(request)
 }
 
-// isTold reports whether a request replaces the exchange before it, outside the stepper. A new holder's
-// read and token do not, because the caption is still about its lock. Nor does a watchdog's renewal that
-// coincides with a refusal.
-func (f *Frame) isTold(request *pacing.Flight) bool {
+// replacesExchange reports whether a request replaces the exchange before it, outside the stepper. A new
+// holder's read and token do not, because the caption is still about its lock. Nor does a watchdog's
+// renewal that coincides with a refusal.
+func (f *Frame) replacesExchange(request *pacing.Flight) bool {
 	beat := f.lastBeat()
 	own := beat.Who == request.From
 	toResource := f.state.Resource(request.To) != nil
@@ -147,30 +147,30 @@ func (f *Frame) lastBeat() keyevents.Beat {
 	return beats[next-1].Beat
 }
 
-// add puts a request into its client's exchange, if it belongs to the news. over says that the client
+// add puts a request into its client's exchange, if it belongs to the subject. over says that the client
 // has gone on to its next phase.
-func (n *news) add(request *pacing.Flight, timedOut, over bool) {
-	for _, x := range n.exchanges {
+func (s *subject) add(request *pacing.Flight, timedOut, over bool) {
+	for _, x := range s.exchanges {
 		if x.client() == request.From {
 			x.add(request, timedOut)
 			return
 		}
 	}
 
-	if len(n.exchanges) == 0 || (len(n.exchanges) < maxRivals && n.exchanges[0].competesWith(request)) {
-		n.exchanges = append(n.exchanges, &exchange{calls: []call{{request, timedOut}}, over: over})
+	if len(s.exchanges) == 0 || (len(s.exchanges) < maxRivals && s.exchanges[0].competesWith(request)) {
+		s.exchanges = append(s.exchanges, &exchange{calls: []call{{request, timedOut}}, over: over})
 	}
 }
 
 // outlines draws a ring around each box that the latest events have changed.
 func (f *Frame) outlines() {
-	if len(f.news.events) == 0 {
+	if len(f.subject.events) == 0 {
 		return
 	}
 
 	f.part("outlines", "", "")
 	defer f.End()
-	for _, e := range f.news.events {
+	for _, e := range f.subject.events {
 		id := string(e.Node)
 		if id == "" {
 			id = e.Who
@@ -189,9 +189,9 @@ func (f *Frame) outlines() {
 	}
 }
 
-// latestEvent returns the event that is the news, if it is about a client, or else nil.
+// latestEvent returns the subject's latest event if it is about client c, or else nil.
 func (f *Frame) latestEvent(c *trace.ClientState) *trace.Event {
-	if events := f.news.events; len(events) > 0 && events[0].Who == string(c.ID) {
+	if events := f.subject.events; len(events) > 0 && events[0].Who == string(c.ID) {
 		return events[0].Event
 	}
 	return nil
