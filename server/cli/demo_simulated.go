@@ -32,7 +32,7 @@ func (c *serveCommand) demoLauncher() demoLauncher {
 	return demoLauncher{simulated: flag.simulates()}
 }
 
-// announceSimulatedDemos tells whoever has started a server that its demos are simulated.
+// announceSimulatedDemos prints the start-up line that says that a server's demos are simulated.
 func announceSimulatedDemos(out io.Writer) {
 	say, _ := dataFlag{}.phrases(io.Discard, "en") // the built-in phrases always load
 	fmt.Fprintln(out, "Live demos run on simulated Redis.", realRedisAdvice(say))

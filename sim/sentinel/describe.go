@@ -80,7 +80,7 @@ func (s *Sentinel) listReplicas(h Host) resp.Reply {
 	return resp.ArrayOf(list...)
 }
 
-// describeReplica reports what the node has last said. A former primary follows nobody until it is demoted.
+// describeReplica returns a replica's last known state. A former primary has no master until it is demoted.
 func (s *Sentinel) describeReplica(h Host, n *node) resp.Reply {
 	follows := n.follows
 	if n.lastPong == 0 && !n.down { // a run starts with its replicas in place

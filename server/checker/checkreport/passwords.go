@@ -24,7 +24,7 @@ var (
 	queryPassword = regexp.MustCompile(`(?i)([?&]\w*password=)[^\s&#` + quotes + `]+`)
 
 	// literalPassword matches a string that is given as a password, as in { password: env.PASSWORD || 'hunter2' }.
-	// The first group is what leads up to the string.
+	// The first group matches the text before the string.
 	literalPassword = regexp.MustCompile(`(?i)(password['"]?]?` + givenAs + `)(?:` + strings.Join(passwordStrings, "|") + `)`)
 
 	// passwordStrings has a pattern for each kind of quote. A string that starts with a space is more
@@ -36,7 +36,7 @@ var (
 	}
 )
 
-// givenAs matches what stands between a name and its value or default: an operator, and any other sources of the value.
+// givenAs matches the text between a name and its value or default: an operator, and any other sources of the value.
 const givenAs = `\s*(?:[:=]|(?:\|\||\?\?)=?)\s*(?:[\w.?]+\s*(?:\|\||\?\?)\s*)*`
 
 // HidePasswords masks the passwords in a text's URLs and options, so that redis://:hunter2@host becomes

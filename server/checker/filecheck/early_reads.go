@@ -18,7 +18,8 @@ func (c *checker) warnOfEarlyReads(o *Outcome) error {
 			continue
 		}
 
-		replay := lockcheck.Replay{Run: run.Run{Scenario: lockcheck.Scenario, Params: []run.Param{{Name: run.ProgramParam, Value: p.Program}}}}
+		params := []run.Param{{Name: run.ProgramParam, Value: p.Program}}
+		replay := lockcheck.Replay{Run: run.Run{Scenario: lockcheck.Scenario, Params: params}}
 		solo, err := c.playSolo(p.Program)
 		if err != nil {
 			return err

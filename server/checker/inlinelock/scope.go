@@ -103,7 +103,7 @@ func (s *search) readSource(r *Result, lock *section, work *span) error {
 	}
 
 	section := lock.sourceSection(work)
-	if r.Choices.Before { // the work is what precedes the release
+	if r.Choices.Before { // the work ends where the release begins
 		section.Release = append(section.Release, work.label)
 	}
 	for _, site := range quoted {

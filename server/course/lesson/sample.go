@@ -222,7 +222,7 @@ func (c *compiler) readSample(x *Code, s *Sample, parts []string) error {
 	return err
 }
 
-// cutSample returns s with what comes from its file's text.
+// cutSample returns s with the lines and the client libraries of its file.
 func (c *compiler) cutSample(s Sample, parts []string, isExcerpt bool) (Sample, error) {
 	text, err := c.readSampleFile(s.File)
 	if err != nil {

@@ -119,7 +119,10 @@ func (b builtIns) has(call sourceCall) bool {
 	first := root(call.Callee)
 	name := syntax.Name(first)
 	chained, _ := syntax.Chained(call.CallExpression)
-	if chained != "" || syntax.IsHelper(name) || syntax.IsFunction(first) || b.isValue(first) || b.isName(name) {
+	if chained != "" || syntax.IsHelper(name) || syntax.IsFunction(first) {
+		return true
+	}
+	if b.isValue(first) || b.isName(name) {
 		return true
 	}
 

@@ -25,7 +25,7 @@ type Section struct {
 	Quoted    []string `json:",omitempty"` // the labels for [Work.Texts]
 }
 
-// Work is what the source has in a [Section].
+// Work lists the calls that the source has in a [Section].
 type Work struct {
 	Calls []Call            `json:",omitempty"`
 	Texts map[string]string `json:",omitempty"` // like [Await.Text], but with the names that the file uses

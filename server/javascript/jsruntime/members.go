@@ -41,8 +41,9 @@ const streamMethods = "addListener cork destroy emit end off on once pipe remove
 
 // bufferAccessors returns the names of the methods such as readInt16LE, separated by spaces.
 func bufferAccessors() string {
+	const numbers = "Int UInt Uint Int16 UInt16 Uint16 Int32 UInt32 Uint32 BigInt64 BigUInt64 BigUint64 Float Double"
 	var names []string
-	for number := range strings.FieldsSeq("Int UInt Uint Int16 UInt16 Uint16 Int32 UInt32 Uint32 BigInt64 BigUInt64 BigUint64 Float Double") {
+	for number := range strings.FieldsSeq(numbers) {
 		names = append(names, number+"LE", number+"BE")
 	}
 	names = append(names, "Int8", "UInt8", "Uint8")

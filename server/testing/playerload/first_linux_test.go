@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// cost is what one answer took. On a busy machine, only the processor time can be compared.
+// cost holds the times of one answer. On a busy machine, only the processor time can be compared.
 type cost struct{ wait, cpu time.Duration }
 
 func (c *cost) add(other cost) {

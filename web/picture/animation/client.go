@@ -15,7 +15,12 @@ var (
 		labels.Idle: "resting", labels.Holding: "holder", labels.Believing: "believer",
 		labels.Finished: "resting", labels.Crashed: "off", labels.Culprit: "culprit",
 	}
-	noteClasses = [...]string{labels.Remark: "muted", labels.Continuation: "doing", labels.Warning: "warning", labels.Result: "toned strong"}
+	noteClasses = [...]string{
+		labels.Remark:       "muted",
+		labels.Continuation: "doing",
+		labels.Warning:      "warning",
+		labels.Result:       "toned strong",
+	}
 )
 
 // client draws a client: idle, acquiring, holding (tinted), only believing (dashed), paused (amber)

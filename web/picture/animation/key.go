@@ -133,9 +133,13 @@ func (f *Frame) storedKey(n *trace.NodeState, k *trace.HeldKey, isLock bool, lin
 		return
 	}
 
-	align, at, room := "end", point{line.right(), y}, line.w-used
+	align := "end"
+	at := point{line.right(), y}
+	room := line.w - used
 	if b := f.boxes[string(n.ID)]; f.hasTTLLine(b) {
-		align, at, room = "mid", point{b.midX(), line.y + ttlLine}, b.w-4
+		align = "mid"
+		at = point{b.midX(), line.y + ttlLine}
+		room = b.w - 4
 	}
 	if !k.Stays {
 		f.timer("strong "+align, at.x, at.y, room, labels.SlotPhrase(n, "scene.slot.ttl"), ttl(n, k))

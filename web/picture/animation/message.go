@@ -316,7 +316,8 @@ func (f *Frame) avoidLabels(x *pacing.Flight, at point) (_ point, rests bool) {
 // because its words are in the pill of its exchange.
 func (f *Frame) iconOnly(x *pacing.Flight) bool {
 	amongRivals := len(f.subject.exchanges) > 1 // their pills would meet
-	if !x.Slow && (amongRivals || (x.IsReply && !x.Lost)) && f.inExchange(x) {
+	joinsPill := x.IsReply && !x.Lost
+	if !x.Slow && (amongRivals || joinsPill) && f.inExchange(x) {
 		return true
 	}
 
@@ -363,7 +364,8 @@ func (f *Frame) messageIcon(x *pacing.Flight) {
 	case isRefusal(x), x.IsReply && x.Purpose == trace.ToVote:
 		class, icon = "plain", labels.IconCross
 	case x.IsReply: // an answer such as that to GET is neither a yes nor a no
-		class, icon, radius = "plain", "", 6
+		class, icon = "plain", ""
+		radius = 6
 	case x.Purpose == trace.ToRelease:
 		icon = labels.IconUnlocked
 	case x.Purpose == trace.ToVote:

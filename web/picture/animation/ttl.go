@@ -7,7 +7,7 @@ import (
 	"lockstep/web/picture/labels"
 )
 
-// tank tints a box in the color of the enclosing group, up to a level that sinks as a key's TTL runs out.
+// tank tints a box in the color of the enclosing group, up to a level that sinks with a key's TTL.
 //
 // A page can only change the width of a rectangle between frames. So the whole box is tinted, and two
 // bars that are turned downward cover the part that has drained: one with the box's round corners, and

@@ -78,7 +78,7 @@ func (p *Passage) Stretch(at, d walltime.Span) walltime.Span {
 // subject returns the index of the cue with which an author's caption appears, in the passage from a position
 // to the stop at time t. That is the passage's first main event: "B acquires the lock and charges" comes with
 // the acquisition. But a caption must not give away whether a write does damage, is rejected, or is accepted
-// although it is stale. That is what predictions ask, so it waits for such an outcome.
+// although it is stale. Predictions ask about those outcomes, so the caption waits for them.
 //
 // It reports false if the passage has neither, as when it only shows a vote arrive.
 func (s *Script) subject(from walltime.Span, t trace.Time) (index int, ok bool) {

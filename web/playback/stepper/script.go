@@ -92,13 +92,14 @@ func Traits(events []*trace.Event, client int) []Trait {
 func asksInParallel(events []*trace.Event, client string) bool {
 	waiting := false
 	for _, e := range events {
+		endsWait := e.Kind == trace.Deliver || e.Kind == trace.Timeout || e.What == trace.WhatCrash
 		switch {
 		case e.Kind == trace.Send && e.From == client:
 			if waiting {
 				return true
 			}
 			waiting = true
-		case e.Who == client && waiting && (e.Kind == trace.Deliver || e.Kind == trace.Timeout || e.What == trace.WhatCrash):
+		case e.Who == client && waiting && endsWait:
 			return false
 		}
 	}

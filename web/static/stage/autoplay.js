@@ -20,7 +20,7 @@ export function setUpAutoplay() {
   const reducesMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
   if (!stage || !hasState(stage, "autoplay") || location.hash || reducesMotion) return;
 
-  // Whoever has begun to use the page decides when it plays.
+  // Playback does not start by itself once the visitor has used the page.
   let isInUse = false;
   const noteUse = () => {
     isInUse = true;
