@@ -112,6 +112,36 @@ func TestCheckJudgesTheBodyOfAnEmptyLoopOnceItIsAFunction(t *testing.T) {
 	}
 }
 
+func TestCheckExcusesOnlyALoopOverAListFromOutside(t *testing.T) {
+	t.Parallel()
+	const (
+		one    = "async function one(id) {\n  await withLock('lock:' + id, 5000, () => pay(id));\n}\n"
+		due    = "const due = await redis.smembers('due');\n"
+		unique = "due.map((id) => id + Math.random())"
+	)
+	for name, tt := range map[string]struct {
+		before, list string
+		status       int
+	}{
+		"a reply in a variable": {due, "due", exitOK},
+		"a parameter":           {"", "shop.invoices", exitOK},
+		"the arguments":         {"", "process.argv.slice(2)", exitOK},
+		"a mapped list":         {due, unique, exitUsage},
+		"an awaited map":        {due, "await Promise.all(" + unique + ")", exitUsage},
+		"the user's function":   {due + "const keys = async () => " + unique + ";\n", "await keys()", exitUsage},
+		"a filled list":         {due + "const keys = [];\nfor (const each of due) keys.push(each + Math.random());\n", "keys", exitUsage},
+	} {
+		t.Run(name, func(t *testing.T) {
+			loop := "export async function billAll(shop) {\n" + tt.before + "for (const key of " + tt.list + ") await one(key);\n}"
+			want := "The lock passed"
+			if tt.status != exitOK {
+				want = "This call of one() gives the lock a key but never ran"
+			}
+			expectOutput(t, []string{"check", programFile(t, lockFunctions+one+loop)}, tt.status, want)
+		})
+	}
+}
+
 func TestCheckShowsAMissingArgumentAsUndefined(t *testing.T) {
 	t.Parallel()
 	file := programFile(t, lockFunctions+`const id = process.argv[2];

@@ -19,6 +19,7 @@ type code struct {
 	sites     []*call // the calls that may write to Redis
 	repeaters []any   // the timers and the while loops
 	alone     []any   // the calls that are the whole body of a for…of loop or of a function
+	awaited   []any   // the operands of await
 	bypasses  []*bypass
 	scripts   []script
 
@@ -63,8 +64,14 @@ type function struct {
 type scope struct {
 	parent    *scope
 	variables map[string]value // a parameter has no expression
-	items     []string         // the variables of its for…of loops
+	loops     []loop           // its for…of loops
 	inputs    []string         // its parameters that have no default
+}
+
+// A loop is a statement such as for (const item of list).
+type loop struct {
+	item string
+	list ast.Expression
 }
 
 // A value is an expression with its surroundings.

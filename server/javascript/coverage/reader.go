@@ -50,8 +50,10 @@ func (r *reader) walk(root any, in *function, s *scope, class *ast.ClassLiteral)
 		case *ast.ForOfStatement:
 			r.noteBody(n.Body)
 			if item, declares := n.Into.(*ast.ForDeclaration); declares {
-				s.items = append(s.items, syntax.Name(item.Target))
+				s.loops = append(s.loops, loop{syntax.Name(item.Target), n.Source})
 			}
+		case *ast.AwaitExpression:
+			r.awaited = append(r.awaited, n.Argument)
 		case *ast.ReturnStatement:
 			in.result = append(in.result, value{n.Argument, s})
 		case *ast.CallExpression:
