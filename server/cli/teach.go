@@ -140,7 +140,7 @@ func (t *teaching) announce(out io.Writer, s *services) {
 	switch url := t.URL(); {
 	case t.NeedsWSLSetup():
 		say("Under WSL, phones can reach %s only with mirrored networking. Otherwise, forward port %d from Windows and give that address with --public-url, "+
-			"or use the Windows binary, without live demos. See docs/teach-a-class.md.", url, t.Port)
+			"or use the Windows binary, whose live demos are simulated. See docs/teach-a-class.md.", url, t.Port)
 	case t.OnlyVirtual():
 		say("Phones may not reach %s, because this computer has only virtual networks, such as Docker's or a VPN. Join their Wi-Fi or a hotspot, and reload the page.", url)
 	case url != "":
