@@ -118,7 +118,7 @@ func (a *askAPI) answer(w http.ResponseWriter, r *http.Request, index func() *tu
 func (a *askAPI) symptomLinks(lang string) []symptomLink {
 	say := a.phrases[lang]
 	var links []symptomLink
-	for _, s := range symptomEntries(a.course, lang, lessonEntries(a.course, say, lang, "")) {
+	for _, s := range symptomEntries(a.course, lang, lessonLinks(a.course, say, lang, "")) {
 		links = append(links, symptomLink{Title: say.Say("site.home.symptom." + s.ID), URL: s.Address()})
 	}
 	return links

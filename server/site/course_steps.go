@@ -74,7 +74,7 @@ func (v *View) CourseSteps() string {
 			Href:  v.Root + v.Lang + "/play?free",
 		},
 	}
-	for _, e := range lessonEntries(v.course, v.Phrases, v.Lang, "") {
+	for _, e := range lessonEntries(v.course, v.Phrases, v.Lang) {
 		step := courseStep{
 			Slug:  e.Slug,
 			Title: e.Title,

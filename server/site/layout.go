@@ -46,8 +46,8 @@ func (l *PageLayout) View(lang, rest string) *View {
 	v.Lang, v.Phrases = lang, l.phrases[lang]
 	v.Root = strings.Repeat("../", 1+strings.Count(rest, "/"))
 	v.setPreview("", "")
-	v.HasCheatSheet = l.course != nil && l.course.CheatSheet(lang) != nil
-	v.HasShipPage = l.course != nil && l.course.Reference(lang, shipPage) != nil
+	v.HasCheatSheet = l.course != nil && l.course.HasReference(lang, lesson.CheatSheetPage)
+	v.HasShipPage = l.course != nil && l.course.HasReference(lang, shipPage)
 	if l.course != nil {
 		v.Rounds = newRoundsEntry(l.course, lang)
 	}

@@ -36,18 +36,11 @@ type scoredQuestion struct {
 
 // scoreAfter returns the score of l's part if l is its last lesson and it has questions.
 func (lp *lessonPages) scoreAfter(lang string, l *lesson.Lesson) *scoreView {
-	all := lp.course.Lessons(lang)
-	if !endsPart(all, l) {
-		return nil
-	}
-
+	members, first := lp.partEndedBy(lang, l)
 	var lessons []scoredLesson
 	questions := 0
-	for i, member := range all {
-		if member.Part != l.Part {
-			continue
-		}
-		scored := scoredLesson{Slug: member.Slug, Number: i + 1}
+	for i, member := range members {
+		scored := scoredLesson{Slug: member.Slug, Number: first + i}
 		for _, b := range slices.Concat(member.Blocks, gradebook.RetiredBlocks(member)) {
 			if q, ok := lp.scoredQuestion(lang, member, b); ok {
 				scored.Questions = append(scored.Questions, q)
@@ -76,13 +69,10 @@ func (v *lessonData) PartFinishedTitle() string {
 // playPredictions finds the right answers that the score after l needs, if l has one. A page is
 // cached, so it must not be built without them.
 func (lp *lessonPages) playPredictions(lang string, l *lesson.Lesson) error {
-	all := lp.course.Lessons(lang)
-	if !endsPart(all, l) {
-		return nil
-	}
-	for _, member := range all {
+	members, _ := lp.partEndedBy(lang, l)
+	for _, member := range members {
 		for _, b := range member.Blocks {
-			if p, ok := b.Part.(*lesson.Predict); ok && member.Part == l.Part {
+			if p, ok := b.Part.(*lesson.Predict); ok {
 				if _, err := p.RightAnswer(); err != nil {
 					return err
 				}
@@ -92,11 +82,17 @@ func (lp *lessonPages) playPredictions(lang string, l *lesson.Lesson) error {
 	return nil
 }
 
-// endsPart reports whether l is the last lesson of its part.
-func endsPart(all []*lesson.Lesson, l *lesson.Lesson) bool {
-	next := slices.IndexFunc(all, func(other *lesson.Lesson) bool { return other.Slug == l.Slug }) + 1
-	numbered := next > 0
-	return numbered && (next == len(all) || all[next].Part != l.Part)
+// partEndedBy returns the lessons of l's part and the number of the first, if l is the last of them.
+func (lp *lessonPages) partEndedBy(lang string, l *lesson.Lesson) (members []*lesson.Lesson, first int) {
+	all := lp.course.Listings(lang)
+	end := slices.IndexFunc(all, func(other lesson.Listing) bool { return other.Slug == l.Slug }) + 1
+	isNumbered := end > 0
+	if !isNumbered || (end < len(all) && all[end].Part == l.Part) {
+		return nil, 0
+	}
+
+	start := slices.IndexFunc(all, func(other lesson.Listing) bool { return other.Part == l.Part })
+	return lp.course.Parsed(lang, all[start:end]), start + 1
 }
 
 // scoredQuestion describes a block for the score. It reports false unless the block is a prediction or a quiz.

@@ -110,7 +110,7 @@ func (pp *progressPages) serveCompletion(w http.ResponseWriter, r *http.Request)
 func (pp *progressPages) data(lang, path, titleKey string) *progressData {
 	v := pp.layout.View(lang, path)
 	v.Title = v.Say(titleKey) + " · Lockstep"
-	return &progressData{newCourseData(v, ""), pp.view(lang, v.Phrases)}
+	return &progressData{newCourseData(v, lessonEntries(pp.course, v.Phrases, lang)), pp.view(lang, v.Phrases)}
 }
 
 func (pp *progressPages) view(lang string, say phrase.Catalog) *progressView {

@@ -8,7 +8,6 @@ import (
 	"math"
 	"path"
 	"slices"
-	"sync"
 	"time"
 
 	"lockstep/server/course/deck"
@@ -143,6 +142,8 @@ type Course struct {
 	failed  map[string]bool // files that failed to load
 	rounds  string          // see [Course.Rounds]
 
+	listings map[string][]Listing // by language
+
 	skipped  map[string]string // why each file or folder was skipped
 	images   map[string]image
 	warnings []Warning
@@ -157,6 +158,7 @@ func (c *Course) index() {
 
 	slices.SortFunc(c.slugs, c.compareOrder)
 	c.groupByPart()
+	c.list()
 }
 
 // linkTranslations gives each version of a lesson the list of all versions, and the original's demos.
@@ -210,12 +212,10 @@ func (c *Course) original(slug string) (l *Lesson) {
 // Lesson returns a lesson in lang, falling back to the first of phrase.Languages in which it
 // exists. The result's Lang is the language found. A deferred lesson is parsed on its first lookup.
 func (c *Course) Lesson(lang, slug string) (*Lesson, bool) {
-	byLang, ok := c.lessons[slug]
-	if !ok {
+	l := c.version(lang, slug)
+	if l == nil {
 		return nil, false
 	}
-
-	l := cmp.Or(byLang[lang], c.original(slug))
 	if l.parse != nil {
 		l.parse()
 	}
@@ -230,23 +230,6 @@ func (l *Lesson) Challenge(id string) (*Challenge, bool) {
 		}
 	}
 	return nil, false
-}
-
-// Lessons returns the numbered lessons in order, with the language fallback of [Course.Lesson].
-// It first parses the deferred ones, in parallel.
-func (c *Course) Lessons(lang string) []*Lesson {
-	list := make([]*Lesson, len(c.slugs))
-	var parsing sync.WaitGroup
-	for i, slug := range c.slugs {
-		l := cmp.Or(c.lessons[slug][lang], c.original(slug))
-		if l.parse != nil && l.Talk == nil {
-			parsing.Go(l.parse)
-		}
-		list[i] = l
-	}
-	parsing.Wait()
-
-	return slices.DeleteFunc(list, (*Lesson).isUnnumbered)
 }
 
 // isUnnumbered reports whether l is outside the sequence of lessons.

@@ -35,3 +35,21 @@ func TestPostponedMarkupKeepsTheTerms(t *testing.T) {
 		t.Errorf("the terms of fencing are %q, want ttl among them", l.Terms)
 	}
 }
+
+func TestListingsMatchTheParsedLessons(t *testing.T) {
+	course, err := lesson.Load(lessons.FS, lesson.Options{Source: lock.Source, BuiltIn: lessons.FS, Defer: &lesson.Deferral{}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	listed := course.Listings("zh")
+	if len(listed) == 0 {
+		t.Fatal("no lesson is listed")
+	}
+
+	for i, l := range course.Lessons("zh") {
+		want := lesson.Listing{Slug: l.Slug, Title: l.Title, Part: l.Part, PartName: l.PartName, TextLang: "zh"}
+		if listed[i] != want {
+			t.Errorf("lesson %d is listed as %+v, want %+v", i+1, listed[i], want)
+		}
+	}
+}
