@@ -145,6 +145,11 @@ func (s *State) applyPhase(e *Event) {
 		return
 	}
 
+	// A client that must find the new primary in order to release its lock is still releasing.
+	if e.Phase == PhaseLocate && c.Phase == PhaseGiveBack && e.Attempt == c.Attempt {
+		return
+	}
+
 	if c.Attempt != 0 && e.Attempt != c.Attempt {
 		c.Failure = nil // it was restarted
 	}

@@ -151,3 +151,21 @@ func TestClientSourceLine(t *testing.T) {
 		}
 	}
 }
+
+func TestALookupDuringAReleaseIsPartOfIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		attempt int
+		want    string
+	}{
+		"during the release":   {1, trace.PhaseGiveBack},
+		"for the next attempt": {2, trace.PhaseLocate},
+	} {
+		var s trace.State
+		s.Apply(&trace.Event{Kind: trace.Start, Clients: []trace.ClientInfo{{ID: "A"}}})
+		s.Apply(&trace.Event{Kind: trace.Phase, Who: "A", Phase: trace.PhaseGiveBack, Attempt: 1})
+		s.Apply(&trace.Event{Kind: trace.Phase, Who: "A", Phase: trace.PhaseLocate, Attempt: c.attempt})
+		if got := s.Client("A").Phase; got != c.want {
+			t.Errorf("%s: the phase is %s, want %s", name, got, c.want)
+		}
+	}
+}

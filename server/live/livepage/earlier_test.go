@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"lockstep/server/course/demolist"
+	"lockstep/sim/trace"
+	"lockstep/web/picture/labels"
 )
 
 func TestEveryDemoOnRedisHasAnEarlierRun(t *testing.T) {
@@ -72,6 +74,30 @@ func TestAnEarlierRunShowsWhatItsConclusionNames(t *testing.T) {
 		}
 		if says, blocks := strings.Contains(slide, "on purpose"), strings.Contains(want, "on purpose"); says != blocks {
 			t.Errorf("%s: the slide blames a block: %t", demo, says)
+		}
+	}
+}
+
+// After its sale, A finds its primary dead, and asks the sentinels where to send its release.
+func TestAClientIsNotAcquiringWhileItReleases(t *testing.T) {
+	run, err := LoadEarlierRun(demolist.Failover)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var s trace.State
+	hasReleased := false
+	for i := range run.events {
+		e := &run.events[i]
+		s.Apply(e)
+		hasReleased = hasReleased || (e.Kind == trace.Release && e.Who == "A")
+		if !hasReleased || s.Client("A").Phase == trace.PhaseDone {
+			continue
+		}
+
+		reader := labels.At(&s, s.T, false)
+		if got, want := reader.Status(s.Client("A")).Title.Key, "scene.gives-back"; got != want {
+			t.Errorf("after event %d, A's label is %s, want %s", e.Seq, got, want)
 		}
 	}
 }
