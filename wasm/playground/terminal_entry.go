@@ -93,12 +93,15 @@ func (e logEntry) commandAndReplies(phrases phrase.Catalog) []logLine {
 	return lines
 }
 
-// summary counts the equal replies, as in "OK from 3 of 5 · 2 down".
+// summary counts the equal replies, as in "OK from 3 of 5 · 2 down". It returns "" if a reply has several
+// lines, because a short quotation cannot stand for such a reply.
 func (e logEntry) summary(phrases phrase.Catalog) string {
 	count := map[string]int{}
 	down := 0
 	for _, x := range e.exchanges {
 		switch {
+		case strings.Contains(x.reply.text, "\n"):
+			return ""
 		case x.answered:
 			count[x.reply.text]++
 		case x.reply.text == connectionRefused:

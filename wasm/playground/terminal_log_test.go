@@ -168,3 +168,13 @@ func TestTimeRunsWhileAReplyIsDue(t *testing.T) {
 	r.wantLogEnd("n1> BLPOP q 30", "(nil)")
 	r.wantTimeNote("until your next action")
 }
+
+func TestRepliesOfSeveralLinesHaveNoSummary(t *testing.T) {
+	for command, want := range map[string]bool{"PING": true, "ROLE": false, "INFO replication": false} {
+		r := newCluster(t, "try-sentinel", "")
+		r.enter(tap.EveryNode, command)
+		if got := strings.Contains(r.log(), " of 2"); got != want {
+			t.Errorf("%s has a summary: %t, want %t\n%s", command, got, want, r.log())
+		}
+	}
+}
