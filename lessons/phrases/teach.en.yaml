@@ -23,6 +23,8 @@ site.teach.demos.off: "This server runs no live demos, so a talk shows the resul
 site.teach.demos.simulated: "Try a failover on a simulated Sentinel cluster, with nothing to install."
 site.teach.demos.key: "Live demos need the demo key that the server printed. The room asks for it."
 site.teach.no-ticket: "This browser cannot start live demos. On the instructor’s computer, press Enter in the terminal that runs lockstep teach, and open the link that it prints."
+site.teach.hidden: "Show the instructor’s talks"
+site.teach.hidden.about: "The talks that an instructor has written for this server are private."
 site.teach.private: "Read the talk"
 site.teach.private.about: "This page has the speaker’s notes and the answers. Learners see the slides in a room."
 room.demo.ticket: "To allow live demos, press Enter in the terminal that runs lockstep teach, and open its link in this browser."

@@ -23,6 +23,8 @@ site.teach.demos.off: "Pelayan ini tidak menjalankan demo langsung, jadi kuliah 
 site.teach.demos.simulated: "Cuba failover pada kluster Sentinel simulasi, tanpa memasang apa-apa."
 site.teach.demos.key: "Demo langsung memerlukan kunci demo yang dipaparkan oleh pelayan. Bilik akan memintanya."
 site.teach.no-ticket: "Pelayar ini tidak boleh memulakan demo langsung. Pada komputer pengajar, tekan Enter dalam terminal yang menjalankan lockstep teach, kemudian buka pautan yang dipaparkan."
+site.teach.hidden: "Tunjukkan kuliah pengajar"
+site.teach.hidden.about: "Kuliah yang ditulis oleh pengajar untuk pelayan ini tidak terbuka kepada umum."
 site.teach.private: "Baca kuliah"
 site.teach.private.about: "Halaman ini mengandungi nota penyampai dan jawapan. Pelajar melihat slaid di dalam bilik."
 room.demo.ticket: "Untuk membenarkan demo langsung, tekan Enter dalam terminal yang menjalankan lockstep teach, kemudian buka pautannya dalam pelayar ini."

@@ -23,6 +23,8 @@ site.teach.demos.off: "此服务器没有开启现场演示，讲座会改为展
 site.teach.demos.simulated: "在模拟的哨兵集群上体验故障转移，无需安装。"
 site.teach.demos.key: "现场演示需要服务器启动时打印的演示密钥，课堂会提示你输入。"
 site.teach.no-ticket: "此浏览器无权启动现场演示。请在讲师电脑上运行 lockstep teach 的终端里按回车，再打开它打印的链接。"
+site.teach.hidden: "显示讲师的讲稿"
+site.teach.hidden.about: "讲师为这台服务器编写的讲稿不对外公开。"
 site.teach.private: "查看讲稿"
 site.teach.private.about: "此页面包含主讲人的备注和答案。学员可以在课堂中观看幻灯片。"
 room.demo.ticket: "要启用现场演示，请在运行 lockstep teach 的终端里按回车，再用此浏览器打开它打印的链接。"

@@ -90,6 +90,7 @@ func roomFeatures(c *site.Config, shared site.Shared, content *roomContent) ([]f
 		classes: c.KeptClasses(),
 		demos:   pages.demos,
 		gate:    gate,
+		forms:   forms,
 		laptop:  c.Laptop,
 		layout:  shared.Layout,
 		errors:  shared.Errors,

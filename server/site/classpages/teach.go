@@ -2,6 +2,7 @@ package classpages
 
 import (
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -28,6 +29,7 @@ type teachPage struct {
 	demos   *roomDemos        // nil if it runs no demos
 	laptop  *teachmode.Laptop // nil except under lockstep teach
 	gate    *instructorGate
+	forms   *joinForms
 	layout  *site.PageLayout
 	errors  *site.ErrorPages
 }
@@ -39,6 +41,8 @@ type teachView struct {
 	Rooms   []openRoom // those that this browser has opened
 	Classes []*classes.Managed
 	Class   string // the code of the selected one
+
+	HidesTalks bool // the server has private talks, which this browser may not see
 
 	Demos   string                // the key of the phrase that says whether this browser can present, and start live demos
 	Network *networkView          // only for the ticket's browser
@@ -115,6 +119,8 @@ func (p *teachPage) register(mux *http.ServeMux) {
 	})
 	for _, lang := range phrase.Languages {
 		mux.HandleFunc("GET /"+lang+"/teach", p.serve)
+		mux.HandleFunc("GET /"+lang+"/teach/own", p.serveOwn)
+		mux.HandleFunc("POST /"+lang+"/teach/own", p.serveOwn)
 		if p.laptop != nil {
 			mux.HandleFunc("POST /"+lang+"/teach", p.serveForm)
 		}
@@ -128,7 +134,9 @@ func (p *teachPage) serve(w http.ResponseWriter, r *http.Request) {
 		Class: r.FormValue("class"), Demos: p.demoStatus(r), Ticket: p.laptop != nil,
 	}
 	for _, t := range p.content.talks {
-		if card, ok := p.card(lang, t); ok {
+		if !t.BuiltIn && !p.gate.showsPrivateTalks(r) {
+			x.HidesTalks = true
+		} else if card, ok := p.card(lang, t); ok {
 			x.Talks = append(x.Talks, card)
 		}
 	}
@@ -142,6 +150,26 @@ func (p *teachPage) serve(w http.ResponseWriter, r *http.Request) {
 	v := p.layout.View(lang, "teach")
 	v.Main, v.Title = "teach", v.Say("site.teach")+" · Lockstep"
 	teachTemplate.ServeUncached(w, &teachData{v, x}, http.StatusOK)
+}
+
+// serveOwn leads an instructor back to the list, which then has their own talks. It asks anybody else for
+// the token, or says why none would help.
+func (p *teachPage) serveOwn(w http.ResponseWriter, r *http.Request) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxKeyForm)
+	r.ParseForm() // an unreadable form has no token
+	class := r.Form.Get("class")
+
+	if _, err := p.gate.admitToTalk(w, r); err != nil {
+		fields := []hiddenField{{Name: "class", Value: class}}
+		p.forms.serveRefusal(w, r, err, instructorPage{target: "teach/own", phrase: "site.teach.hidden", fields: fields})
+		return
+	}
+
+	list := "../teach"
+	if class != "" {
+		list += "?class=" + url.QueryEscape(class)
+	}
+	site.SeeOther(w, list)
 }
 
 // serveForm redeems a ticket, or sets the address for phones.

@@ -58,6 +58,11 @@ func (g *instructorGate) refusesPrivateTalks() bool {
 	return g.laptop == nil && !g.hasToken() && !g.forAuthor
 }
 
+// showsPrivateTalks reports whether [instructorGate.admitToTalk] would admit a request that brings no token.
+func (g *instructorGate) showsPrivateTalks(r *http.Request) bool {
+	return !g.refusesPrivateTalks() && !g.excludes(r) && !g.asksToken(r)
+}
+
 // hasTicket reports whether a request comes from a browser that has redeemed a ticket.
 func (g *instructorGate) hasTicket(r *http.Request) bool {
 	return g.laptop != nil && g.laptop.Admits(r, demoKeyOf(r))

@@ -91,7 +91,6 @@ func TestLearnersSeeATalkWithoutItsNotes(t *testing.T) {
 	code, _, _ := strings.Cut(opened.Header.Get("Location"), "/")
 
 	for path, want := range map[string]string{
-		"/en/teach":                    "Week 3",
 		"/en/room/" + code:             "The lesson",
 		"/en/room/" + code + "/screen": "The lesson",
 		"/en/lesson/breaking":          `id="lesson"`,

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"lockstep/server/connections/clientaddr"
 	"lockstep/server/course/talks"
 	"lockstep/server/site"
 )
@@ -49,6 +50,77 @@ func TestAnOwnTalkHasNoPreviewAndIsNotListed(t *testing.T) {
 	}
 	if strings.Contains(readBody(t, s.do("GET", "/sitemap.xml", nil)), "/lesson/w<") {
 		t.Error("the sitemap lists the talk")
+	}
+}
+
+func TestOnlyAnInstructorSeesOwnTalksInTheList(t *testing.T) {
+	hosted := func(change func(*site.Config)) *http.Response {
+		c := ownTalkConfig(t)
+		change(&c)
+		return roomSite{t, buildSite(t, c)}.do("GET", "/en/teach", nil)
+	}
+	laptop := serveOnLaptop(t, new(clientaddr.Middleware), ownTalkConfig(t))
+
+	for _, c := range []struct {
+		name string
+		list *http.Response
+		want bool
+	}{
+		{"a visitor of a server without a token", hosted(func(*site.Config) {}), false},
+		{"a visitor without the token", hosted(func(c *site.Config) { c.Token = "sesame" }), false},
+		{"an author", hosted(func(c *site.Config) { c.ForAuthor = true }), true},
+		{"a phone under teach", laptop.send(phone, "/en/teach", nil), false},
+		{"the ticket's browser", laptop.send(instructor, "/en/teach", nil, laptop.ticketCookie()), true},
+	} {
+		page := readBody(t, c.list)
+		if got := strings.Contains(page, "Week 3"); got != c.want {
+			t.Errorf("%s sees the talk: %t, want %t", c.name, got, c.want)
+		}
+		if got := strings.Contains(page, `href="teach/own"`); got == c.want {
+			t.Errorf("%s gets the link to hidden talks: %t, want %t", c.name, got, !c.want)
+		}
+	}
+}
+
+func TestTheLinkToOwnTalksSaysWhatIsMissing(t *testing.T) {
+	for token, remedy := range map[string]string{"": tokenVariable, "sesame": `name="token"`} {
+		c := ownTalkConfig(t)
+		c.Token = token
+		page := readBody(t, roomSite{t, buildSite(t, c)}.do("GET", "/en/teach/own", nil))
+		if !strings.Contains(page, remedy) {
+			t.Errorf("token %q: the page lacks %s", token, remedy)
+		}
+	}
+}
+
+func TestTheTokenAddsOwnTalksToTheList(t *testing.T) {
+	c := ownTalkConfig(t)
+	c.Token = "sesame"
+	s := roomSite{t, buildSite(t, c)}
+	for token, want := range map[string]bool{"guess": false, "sesame": true} {
+		cookies := s.do("POST", "/en/teach/own", url.Values{"token": {token}}).Cookies()
+		if got := strings.Contains(readBody(t, s.do("GET", "/en/teach", nil, cookies...)), "Week 3"); got != want {
+			t.Errorf("after the token %q, the list has the talk: %t, want %t", token, got, want)
+		}
+	}
+}
+
+func TestEnteringTheTokenKeepsTheSelectedClass(t *testing.T) {
+	c := ownTalkConfig(t)
+	c.Token = "sesame"
+	s := roomSite{t, buildSite(t, c)}
+	for path, want := range map[string]string{
+		"/en/teach?class=K7M":     `href="teach/own?class=K7M"`,
+		"/en/teach/own?class=K7M": `name="class" value="K7M"`,
+	} {
+		if !strings.Contains(readBody(t, s.do("GET", path, nil)), want) {
+			t.Errorf("%s lacks %s", path, want)
+		}
+	}
+
+	entered := s.do("POST", "/en/teach/own", url.Values{"token": {"sesame"}, "class": {"K7M"}})
+	if got, want := entered.Header.Get("Location"), "../teach?class=K7M"; got != want {
+		t.Errorf("the form leads to %q, want %q", got, want)
 	}
 }
 

@@ -320,7 +320,8 @@ func TestTalksOnAHostedServer(t *testing.T) {
 			}
 		}
 	}
-	wantIn(s.do("GET", "/zh/teach", nil), "&lt;Both&gt;", "第一课", c.Phrases["zh"]["room.demo.name.failover"], "!Stale", "!teach-address", "!teach.js")
+	entered := s.do("POST", "/en/teach/own", url.Values{"token": {"secret"}}).Cookies()
+	wantIn(s.do("GET", "/zh/teach", nil, entered...), "&lt;Both&gt;", "第一课", c.Phrases["zh"]["room.demo.name.failover"], "!Stale", "!teach-address", "!teach.js")
 	if r := s.do("POST", "/en/teach", url.Values{"ticket": {"any"}}); r.StatusCode != http.StatusMethodNotAllowed {
 		t.Errorf("serve takes a ticket: %d", r.StatusCode)
 	}

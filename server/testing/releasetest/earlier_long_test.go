@@ -326,7 +326,7 @@ func TestReleased80b8151FolderOfTeach(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	terminal, stdout := io.Pipe()
 	go func() {
-		args := strings.Fields("teach --addr 127.0.0.1:0 --public-url http://laptop.test --room-silence 2562047h --room-keep 2562047h")
+		args := strings.Fields("teach --addr 127.0.0.1:0 --public-url http://laptop.test --instructor-token sesame --room-silence 2562047h --room-keep 2562047h")
 		stdout.CloseWithError(fmt.Errorf("exit status %d", cli.Run(ctx, args, stdout, io.Discard)))
 	}()
 	defer io.Copy(io.Discard, terminal) // until the server has stopped
@@ -336,6 +336,7 @@ func TestReleased80b8151FolderOfTeach(t *testing.T) {
 	wantContains(t, printed, "The address was http://127.0.0.1:21400/ last time")
 
 	s := testServer{URL: regexp.MustCompile(`http://localhost:\d+/`).FindString(printed)}
+	s.EnterToken(t, "sesame")
 	stored := releasedJSON[held80b8151](t, "80b8151/held.json").SQLite
 	wantContains(t, s.Expect(t, 200, "/en/teach", stored.Talk.Cookie+"; "+stored.Class.Cookie, ""), stored.Talk.Code, "Morning bakers", "The morning shift")
 }
