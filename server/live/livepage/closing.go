@@ -1,10 +1,6 @@
 package livepage
 
-import (
-	"html/template"
-
-	"lockstep/server/course/demolist"
-)
+import "html/template"
 
 // A ClosingSlide follows the last run of a standalone failover demo, so that the class leaves with
 // a choice of locks, and not with one run's result.
@@ -13,9 +9,6 @@ type ClosingSlide struct {
 	Body    template.HTML
 }
 
-// lastVariant is the end of the chain in [sequels].
-const lastVariant = demolist.Fencing
-
 // The controls that show the closing slide, and return from it to the result.
 var (
 	showClosing = Control{Verb: "show-closing"}
@@ -23,9 +16,11 @@ var (
 )
 
 // offerClosing adds the closing slide to the panel of a finished run, or the button that leads to it.
+// The slide follows each variant that has no sequel.
 func (r *roomSession) offerClosing(p *panel, g *guide, lang string) {
 	slide, ok := r.closingSlides[lang]
-	if !ok || r.source().Change != lastVariant {
+	_, hasSequel := sequels[r.source().Change]
+	if !ok || hasSequel {
 		return
 	}
 

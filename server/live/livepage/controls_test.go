@@ -88,3 +88,25 @@ func TestOnlyAStandaloneDemoHasASequel(t *testing.T) {
 		}
 	}
 }
+
+func TestEveryVariantLeadsToASequelOrTheClosingSlide(t *testing.T) {
+	session := &roomSession{
+		standalone:    true,
+		catalogs:      catalogs(t),
+		closingSlides: map[string]ClosingSlide{"en": {Heading: "Which lock?"}},
+	}
+	for _, variant := range append([]demolist.Demo{{Name: demolist.Failover}}, demolist.Variants...) {
+		source := realSource(Failover)
+		source.Change = variant.Change
+		source.Again = func() (Source, error) { return source, nil }
+		source.WhatIf = func(demolist.Change) (Source, error) { return source, nil }
+		source.Next = func() (string, *Control) { return "done", nil }
+		session.current.Store(&source)
+
+		p := &panel{Mode: modeLive, Parts: make(map[string]string)}
+		session.renderGuide(p, "en", new(trace.State), false, true)
+		if got := strings.Count(p.Parts["guide"], `id="live-sequel"`); got != 1 {
+			t.Errorf("%s: the clicker has %d buttons after the result, want 1", variant.Name, got)
+		}
+	}
+}
