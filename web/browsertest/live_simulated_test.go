@@ -49,6 +49,44 @@ func TestLiveClickerGivesTheFailoverDemoWithoutRedis(t *testing.T) {
 	b.wantSimulated("Simulated Redis")
 }
 
+func TestLiveClickerClosesTheDemoAfterAPlannedFailover(t *testing.T) {
+	links := runWithoutRedis(t, `http://\S+#\w+`, 1, "demo", "failover", "--fencing", "--web", "--addr", "127.0.0.1:0")
+	t.Parallel()
+	b := open(t, links[0], laptopScreen)
+	b.waitAcrossReloads(liveJS)
+	b.pressToResult(" ")
+
+	b.pressButton("#live-guide", "Planned failover")
+	b.waitForText("#live-status", "Planned failover")
+	b.wait(`!document.querySelector("#live-conclusion p")`)
+	b.pressToResult(" ")
+
+	b.wait(`document.body.dataset.clicker === "ready"`)
+	b.press(" ")
+	b.waitForText("#live-closing h2", "Which lock do you need?")
+}
+
+func TestLiveProjectorSaysSimulatedWhileTheMouseMoves(t *testing.T) {
+	links := runWithoutRedis(t, `http://\S+#\w+`, 1, "demo", "failover", "--web", "--addr", "127.0.0.1:0")
+	t.Parallel()
+	b := open(t, links[0], screen{width: 1920, height: 1080})
+	b.waitAcrossReloads(liveJS)
+	b.waitForText("#live-version", "Simulated Redis")
+
+	// Each check moves the mouse itself, because the buttons stay for only a few seconds.
+	const whilePointing = `(dispatchEvent(new Event("pointermove")), %s)`
+	b.wait(fmt.Sprintf(whilePointing, `document.querySelector(".open-notes").checkVisibility({opacityProperty: true})`))
+	for want, condition := range map[string]string{
+		"visible": `document.querySelector("#live-version").checkVisibility({opacityProperty: true})`,
+		"below the buttons": `document.querySelector("#live-version").getBoundingClientRect().top >=
+			document.querySelector(".open-notes").getBoundingClientRect().bottom`,
+	} {
+		if !eval[bool](b, fmt.Sprintf(whilePointing, condition)) {
+			t.Errorf("while the mouse moves, the servers' label is not %s", want)
+		}
+	}
+}
+
 // presentWithoutRedis opens the talk "Failover and Redlock". The presenter's browser lacks the demo key
 // until it calls enterKey.
 func presentWithoutRedis(t *testing.T) (h hall, enterKey func()) {
