@@ -64,10 +64,14 @@ var rules = []rule{
 const (
 	sharedByAll = "go.mod go.sum .ci/tools .ci/libraries"
 
-	sharedBySamples = `server/course/codesample lessons/code/shared lessons/code/internal lessons/code/package*.json
+	sharedBySamples = `server/course/codesample/complete.go server/course/codesample/parts.go
+		server/course/codesample/limit.go lessons/code/shared lessons/code/internal lessons/code/package*.json
 		lessons/code/tests/internal/fault* lessons/code/tests/internal/files_test.go
 		lessons/code/tests/internal/java_test.go lessons/code/tests/internal/postgres_test.go
 		lessons/code/tests/js/pod* lessons/code/testdata/callers/*.*`
+
+	// This gives a sample to lockstep check, as a file or as a process. The JavaScript samples need both.
+	samplesCheck = "lessons/code/tests/internal/fault_check_test.go"
 
 	// The complete job has its own test, and no other sample uses it.
 	completeJob = "lessons/code/internal/job lessons/code/before-you-ship"

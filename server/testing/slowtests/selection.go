@@ -9,7 +9,7 @@ import (
 )
 
 // changedSince lists the files that differ from a commit, including deleted and untracked ones.
-// A go.mod that has only gained modules does not count.
+// If only the requirements of go.mod differ, the files that use those modules stand in for it.
 func changedSince(base string) ([]string, error) {
 	tracked, err := output("git", "diff", "-z", "--name-only", "--no-renames", "--relative", base+"^{commit}", "--")
 	if err != nil {
@@ -17,8 +17,9 @@ func changedSince(base string) ([]string, error) {
 	}
 	untracked, err := output("git", "ls-files", "-z", "--others", "--exclude-standard")
 	changed := strings.FieldsFunc(tracked+untracked, func(r rune) bool { return r == 0 })
-	if onlyAddsModules(base) {
+	if users, ok := filesWithOtherModules(base); ok {
 		changed = slices.DeleteFunc(changed, func(name string) bool { return name == "go.mod" || name == "go.sum" })
+		changed = append(changed, users...)
 	}
 	return changed, err
 }
@@ -31,7 +32,9 @@ func selectTests(files []testFile, changed []string) (selected []testFile, leftO
 
 	affected := affectedRules(files, changed)
 	sampleEdits := slices.DeleteFunc(slices.Clone(changed), func(file string) bool { return matches(completeJob, file) })
-	affectsAllSamples := anyMatches(sharedBySamples, sampleEdits)
+	affectsAllSamples := slices.ContainsFunc(sampleEdits, func(file string) bool {
+		return matches(sharedBySamples, file) && file != samplesCheck
+	})
 
 	skipped := make(map[rule]int) // the number of tests
 	for _, f := range files {
@@ -79,6 +82,9 @@ var sampleFolder = regexp.MustCompile(`^lessons/code/(?:testdata/callers/)?([\w-
 // faultPatterns selects the subtests of faultsTest for the lessons whose samples have changed.
 func faultPatterns(changed []string) (patterns []string) {
 	for _, file := range changed {
+		if file == samplesCheck {
+			patterns = append(patterns, faultsTest+"/^mjs$")
+		}
 		folder := sampleFolder.FindStringSubmatch(file)
 		if folder == nil || matches(notSamples, file) {
 			continue

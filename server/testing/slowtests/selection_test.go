@@ -27,6 +27,7 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 		rooms     = "server/classroom/clustertest ^TestSmallFailover$"
 		demo      = "server/live/demo ^TestOnRealRedis$"
 		java      = faults + "/^java$"
+		scripts   = faults + "/^mjs$"
 	)
 	always := []string{
 		"server/testing/releasetest ^TestReleased27c134dData$", "server/cli ^TestServersOnRedis$",
@@ -45,6 +46,8 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 		"lessons/code/testdata/callers/run-once/once.shutdown.mjs": {samples, runOnce, exercises, checks},
 		"lessons/code/the-first-lock/FirstLock.java":               {samples, java, exercises, checks},
 		"lessons/code/shared/release.mjs":                          {samples, faults, exercises, checks},
+		"lessons/code/tests/internal/fault_check_test.go":          {samples, scripts, exercises, checks},
+		"lessons/code/tests/internal/fault_rig_test.go":            {samples, faults, exercises, checks},
 		"server/checker/lockcheck/probe.go":                        {checks, languages, exercises},
 		"server/checker/sandbox/server.go":                         {languages},
 		"server/cli/inference_test.go":                             {checks},
@@ -59,7 +62,7 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 				runs[j.folder+" "+pattern] = true
 			}
 		}
-		for _, test := range append([]string{checks, languages, exercises, samples, faults, runOnce, java, rooms, demo}, always...) {
+		for _, test := range append([]string{checks, languages, exercises, samples, faults, runOnce, java, scripts, rooms, demo}, always...) {
 			if want := slices.Contains(want, test) || slices.Contains(always, test); runs[test] != want {
 				t.Errorf("after a change to %s, %s runs: %v, want %v", changed, test, runs[test], want)
 			}
@@ -155,19 +158,42 @@ func TestChangesComeFromGit(t *testing.T) {
 	}
 }
 
-func TestOnlyNewModulesLeaveOldCodeAlone(t *testing.T) {
+func TestReplacedRequirements(t *testing.T) {
 	const before = "module m\n\ngo 1.26.0\n\nrequire (\n\ta.org/a v1.0.0\n\tb.org/b v1.0.0 // indirect\n)\n"
-	for after, want := range map[string]bool{
-		before + "require c.org/c v1.0.0\n":                true,
-		strings.Replace(before, " // indirect", "", 1):     true,
-		strings.Replace(before, "b v1.0.0", "b v1.0.1", 1): false,
-		strings.Replace(before, "1.26.0", "1.27.0", 1):     false,
-		before + "replace a.org/a => ../a\n":               false,
-		before + "require (":                               false,
+	for _, row := range []struct {
+		name, after, modules string
+		ok                   bool
+	}{
+		{"an added module", before + "require c.org/c v1.0.0\n", "", true},
+		{"a comment", strings.Replace(before, " // indirect", "", 1), "", true},
+		{"an upgrade", strings.Replace(before, "b v1.0.0", "b v1.0.1", 1), "b.org/b", true},
+		{"another Go", strings.Replace(before, "1.26.0", "1.27.0", 1), "", false},
+		{"a replacement", before + "replace a.org/a => ../a\n", "", false},
+		{"a syntax error", before + "require (", "", false},
 	} {
-		if got := addsRequirements([]byte(before), []byte(after)); got != want {
-			t.Errorf("got %t for:\n%s", got, after)
+		modules, ok := replacedRequirements([]byte(before), []byte(row.after))
+		if got := strings.Join(modules, " "); got != row.modules || ok != row.ok {
+			t.Errorf("%s: got %q, %t, want %q, %t", row.name, got, ok, row.modules, row.ok)
 		}
+	}
+}
+
+func TestAModuleStandsForTheFilesThatImportIt(t *testing.T) {
+	t.Chdir(testenv.ModuleRoot())
+	if want := strings.Join(testenv.Suites(t), ","); allSuites != want {
+		t.Errorf("allSuites is %q, want %q", allSuites, want)
+	}
+	packages, err := listPackages()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	files := filesUsing([]string{"modernc.org/libc"}, packages)
+	if !anyMatches("server/storage/sqlitestore", files) {
+		t.Errorf("libc affects %q, want the store that imports it through SQLite", files)
+	}
+	if anyMatches("sim "+sharedBySamples, files) {
+		t.Errorf("libc affects %q, want neither the simulator nor the code that all samples share", files)
 	}
 }
 

@@ -178,7 +178,7 @@ func (r *rig) reset() {
 		}
 		for line := range strings.Lines(r.fixture("seed.redis")) {
 			var args []any
-			for arg := range strings.FieldsSeq(line) {
+			for _, arg := range strings.Fields(line) {
 				args = append(args, arg)
 			}
 			must(r.t, admin.Do(ctx, args...).Err())
