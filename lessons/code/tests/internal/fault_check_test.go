@@ -80,9 +80,13 @@ func (c *checker) check(t *testing.T, s sample, command []string, healthy behavi
 	if healthy.sql != nil {
 		_, _, env = newDatabase(t, pg, s)
 	}
+	run := func() checkReport { return c.run(t, s, command, env) }
+	if outOfScope != "" {
+		run = func() checkReport { return c.runFunctions(t, s) }
+	}
 	var report checkReport
 	for range attempts { // A process can time out on a busy machine. An error is never retried.
-		if report = c.run(t, s, command, env); report.judged || report.errors(s) != nil {
+		if report = run(); report.judged || report.errors(s) != nil {
 			break
 		}
 		t.Logf("repeated, because it is inconclusive:\n%.3000s", report.output)
@@ -105,12 +109,7 @@ func (c *checker) check(t *testing.T, s sample, command []string, healthy behavi
 // one whose file lockstep check cannot drive.
 func (c *checker) run(t *testing.T, s sample, command, env []string) checkReport {
 	if path.Ext(s.file) == ".mjs" && s.name == s.file {
-		file := filepath.Join(t.TempDir(), path.Base(s.file))
-		must(t, os.WriteFile(file, []byte(s.source), 0o644))
-		release := c.files.acquire()
-		report := c.lockstep(t, "file", nil, file)
-		release()
-		if report.judged {
+		if report := c.runFile(t, s); report.judged {
 			return report
 		}
 	}
@@ -120,6 +119,21 @@ func (c *checker) run(t *testing.T, s sample, command, env []string) checkReport
 	}
 	defer limit.acquire()()
 	return c.lockstep(t, "process", append(env, noReplicas), append([]string{"--wait", wait, "--"}, command...)...)
+}
+
+func (c *checker) runFile(t *testing.T, s sample) checkReport {
+	file := filepath.Join(t.TempDir(), path.Base(s.file))
+	must(t, os.WriteFile(file, []byte(s.source), 0o644))
+	defer c.files.acquire()()
+	return c.lockstep(t, "file", nil, file)
+}
+
+// runFunctions checks a sample that cannot be checked as a process. Its file gets no verdict if its usage
+// has no work to check, but the requirements of its functions are still judged.
+func (c *checker) runFunctions(t *testing.T, s sample) checkReport {
+	report := c.runFile(t, s)
+	report.judged = report.judged || len(report.Passed) > 0
+	return report
 }
 
 func (c *checker) lockstep(t *testing.T, how string, env []string, args ...string) checkReport {
