@@ -182,9 +182,9 @@ func TestReceiptDoesNotHideTheRelease(t *testing.T) {
 	racyRelease := strings.Replace(payWith(read, work), "await redis.eval(UNLOCK, 1, 'lock:' + id, token);",
 		"if ((await redis.get('lock:' + id)) === token) await redis.del('lock:' + id);", 1)
 	for _, tt := range []struct{ name, code, want string }{
-		{"read before the lock", payWith(read, work), ""},
+		{"read before the lock", payWith(read, work), "read-before-lock?"},
 		{"read again under the lock", payWith(read, read+work), ""},
-		{"a release with GET and DEL", racyRelease, "owner-only-release"},
+		{"a release with GET and DEL", racyRelease, "owner-only-release read-before-lock?"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			if got := verdictOf(checkService(t, tt.code)); got != tt.want {
