@@ -313,19 +313,21 @@ func testTTLFollowsNodeClock(t *testing.T, f *frontend) {
 	remainingTTL := func(node string) float64 {
 		return eval[float64](g.tab, fmt.Sprintf(`parseFloat(document.querySelector('[data-part=stage] [data-part="state-%s"] [data-slot=hundredths]')?.textContent ?? -1)`, node))
 	}
-	bar := func(node string) float64 {
-		return eval[float64](g.tab, fmt.Sprintf(`parseFloat(document.querySelector('[data-part=stage] [data-part="node-%s"] [data-slot=width]')?.getAttribute("width") ?? -1)`, node))
+	// The drained part is a bar that is turned downward, so its width is a height.
+	level := func(node string) float64 {
+		return eval[float64](g.tab, fmt.Sprintf(`(node => node.querySelector(".tank").getBBox().height - node.querySelector(".drained").getAttribute("width"))(
+			document.querySelector('[data-part=stage] [data-part="node-%s"]'))`, node))
 	}
-	was, full := remainingTTL("n1"), bar("n1")
+	was, full := remainingTTL("n1"), level("n1")
 	if was < 9 || full <= 0 {
-		t.Fatalf("n1: TTL = %v s, bar width = %v; want a fresh lock", was, full)
+		t.Fatalf("n1: TTL = %v s, level = %v; want a fresh lock", was, full)
 	}
 	g.injectFault(mouse, "node:n1", "Clock", "Set the wall clock forward by: 1 s")
 	if got := remainingTTL("n1"); got < was-1.1 || got > was-0.9 {
 		t.Errorf("TTL after a 1 s forward jump = %v s, was %v", got, was)
 	}
-	if got := bar("n1") / full; got > 0.92 || got < 0.85 {
-		t.Errorf("bar width after losing 1 s of 10 s = %v of the original, want about 0.9", got)
+	if got := level("n1") / full; got > 0.92 || got < 0.85 {
+		t.Errorf("level after losing 1 s of 10 s = %v of the original, want about 0.9", got)
 	}
 	if other := remainingTTL("n2"); other < was-0.1 {
 		t.Errorf("n2's TTL dropped to %v s, although its clock did not change", other)
