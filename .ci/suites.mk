@@ -9,8 +9,6 @@ SUITES = long redis samples languages browser
 # The latest release.
 BASE ?= $(shell sed -n 's/^release=//p' .ci/release-tables)
 SINCE =
-# CI is stopped after 90 minutes. On cores at half speed, the race detector would not finish by then.
-RACE_STARTS_BY = 68
 SUITE = GO='$(GO)' .ci/suite -since '$(SINCE)'
 PLAIN_SUITE = GO='$(GO)' .ci/suite -plain
 COMPILE_TESTS = $(GO) list -test -export
@@ -57,7 +55,7 @@ test: node-version client
 # Downloads and many slow tests wait, which leaves processor time for the compiler and the analyzers.
 test-all: node-version
 	@MAKE='$(MAKE)' .ci/make-each client tools+build-tests lint-js+lint-java lint-python+release-tables test \
-		background='build-race lint-go' test-combined test-browser $(if $(SINCE),by=$(RACE_STARTS_BY):)test-race
+		background='build-race lint-go' test-combined test-browser test-race
 
 # The rules are in server/testing/slowtests/rules.go.
 test-changed:

@@ -103,24 +103,3 @@ func TestMakeChoosesTheAddress(t *testing.T) {
 		})
 	}
 }
-
-func TestOnlyALateStepIsLeftOut(t *testing.T) {
-	for _, row := range []struct {
-		name, step, make, want string
-		fails                  bool
-	}{
-		{"in time", "by=1:race", "true", " ok ", false},
-		{"a failure in time", "by=1:race", "false", " FAILED ", true},
-		{"late", "by=0:race", "false", " NOT RUN", false},
-	} {
-		cmd := exec.Command("bash", ".ci/make-each", row.step)
-		cmd.Dir, cmd.Env = ModuleRoot(), append(os.Environ(), "MAKE="+row.make)
-		out, err := cmd.CombinedOutput()
-		if !strings.Contains(string(out), row.want) || (err != nil) != row.fails {
-			t.Errorf("%s: got %q and the error %v, want %q", row.name, out, err, row.want)
-		}
-	}
-	if out, err := dryRun(t, "test-all", "NODE_FOUND=v100.0.0", "MAKE=true"); err != nil || strings.Contains(out, "by=") {
-		t.Errorf("make test-all must leave nothing out: %v\n%s", err, out)
-	}
-}
