@@ -142,6 +142,40 @@ func TestCheckExcusesOnlyALoopOverAListFromOutside(t *testing.T) {
 	}
 }
 
+func TestCheckExcusesOnlyALoopWhoseOutcomeIsIgnored(t *testing.T) {
+	t.Parallel()
+	const (
+		one      = "async function one(id) {\n  await withLock('lock:' + id, 5000, () => pay(id));\n}\n"
+		loop     = "for (const id of await redis.smembers('due')) await one(id);\n"
+		all      = "async function all() {\n" + loop + "}\n"
+		fallback = "for (const id of await redis.smembers('due')) await pay(id);\n"
+		orElse   = "async function orElse(first) { try { await first(); } catch {\n" + fallback + "} }\n"
+	)
+	for name, tt := range map[string]struct {
+		functions, body string
+		status          int
+	}{
+		"a plain caller":       {all, "if (shop) await all();", exitOK},
+		"a timer":              {"", "setTimeout(async () => {\n" + loop + "}, 10);", exitOK},
+		"a try beside it":      {"", "try { await redis.ping(); } catch {}\n" + loop, exitOK},
+		"a try around it":      {"", "try {\n" + loop + "} catch {\n" + fallback + "}", exitUsage},
+		"a try in its caller":  {all, "try { await all(); } catch {\n" + fallback + "}", exitUsage},
+		"a rejection handler":  {all, "await all().catch(async () => {\n" + fallback + "});", exitUsage},
+		"a settled result":     {all, "const [r] = await Promise.allSettled([all()]);\nif (r.reason) " + fallback, exitUsage},
+		"a wrapped callback":   {orElse, "await orElse(async () => {\n" + loop + "});", exitUsage},
+		"a function passed on": {all + orElse, "await orElse(all);", exitUsage},
+	} {
+		t.Run(name, func(t *testing.T) {
+			source := lockFunctions + one + tt.functions + "export async function billAll(shop) {\n" + tt.body + "\n}"
+			want := "The lock passed"
+			if tt.status != exitOK {
+				want = "This call of one() gives the lock a key but never ran"
+			}
+			expectOutput(t, []string{"check", programFile(t, source)}, tt.status, want)
+		})
+	}
+}
+
 func TestCheckShowsAMissingArgumentAsUndefined(t *testing.T) {
 	t.Parallel()
 	file := programFile(t, lockFunctions+`const id = process.argv[2];

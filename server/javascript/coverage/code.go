@@ -19,6 +19,7 @@ type code struct {
 	sites     []*call // the calls that may write to Redis
 	repeaters []any   // the timers and the while loops
 	alone     []any   // the calls that are the whole body of a for…of loop or of a function
+	bodies    []any   // of the top level, the modules and the functions with a name
 	awaited   []any   // the operands of await
 	bypasses  []*bypass
 	scripts   []script

@@ -97,7 +97,7 @@ func (u *callSearch) isFromOutside(list value, in *function, depth int) bool {
 
 // isRequest reports whether an awaited call, which may be nil, gets its result from code outside the user's files.
 func (u *callSearch) isRequest(s *call) bool {
-	if s == nil || len(u.functions[s.Name]) > 0 {
+	if s == nil || u.isUsersFunction(s) {
 		return false
 	}
 	isOfPromise := s.receiver == "Promise" || s.Name == "then" || s.Name == "catch"

@@ -27,7 +27,7 @@ type LockCall struct {
 	Key    KeySource
 
 	// OnlyData is set if the caller only hands on data, as in one(id) for each id of a list. The source then
-	// decides nothing about the arguments, and has no code beside the call, such as a fallback.
+	// decides nothing about the arguments, has no code beside the call, and ignores its outcome.
 	OnlyData bool `json:",omitempty"`
 }
 
@@ -88,6 +88,7 @@ type callSearch struct {
 
 	watched   map[string][]*call     // the results of [code.possibleLockCalls], by written name
 	namesakes map[string][]*function // the functions that call anything, by written name
+	ignored   map[*call]bool         // see [callSearch.noteIgnored]
 }
 
 // A foundCall is a [LockCall] in any file.
@@ -106,6 +107,7 @@ func (c *code) lockCalls(r Request) (calls []LockCall) {
 	search := c.newCallSearch(r)
 	for _, found := range search.withCallersOf(search.firstCalls()) {
 		if found.File == trace.ProgramFile {
+			isAlone := slices.Contains(c.alone, any(found.node))
 			calls = append(calls, LockCall{
 				Place:  found.calledPlace(),
 				Callee: found.calleePath(),
@@ -113,7 +115,7 @@ func (c *code) lockCalls(r Request) (calls []LockCall) {
 				Ran:    search.called[found.calledPlace()],
 				Key:    found.key,
 
-				OnlyData: slices.Contains(c.alone, any(found.node)) && search.passesOnlyData(found.call),
+				OnlyData: isAlone && search.passesOnlyData(found.call) && search.outcomeIsIgnored(found.call),
 			})
 		}
 	}
@@ -127,6 +129,7 @@ func (c *code) newCallSearch(r Request) *callSearch {
 		called:    make(map[Place]bool),
 		watched:   make(map[string][]*call),
 		namesakes: make(map[string][]*function),
+		ignored:   make(map[*call]bool),
 	}
 	for _, place := range r.Called {
 		search.called[place] = true
@@ -148,6 +151,9 @@ func (c *code) newCallSearch(r Request) *callSearch {
 		if name := syntax.WrittenName(s.in.name); !slices.Contains(search.namesakes[name], s.in) {
 			search.namesakes[name] = append(search.namesakes[name], s.in)
 		}
+	}
+	for _, body := range c.bodies {
+		search.noteIgnored(body)
 	}
 	return search
 }

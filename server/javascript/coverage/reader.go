@@ -13,6 +13,7 @@ func readCode(statements []ast.Statement, locate syntax.Locator) *code {
 	c := &code{
 		locate:     locate,
 		counts:     make(placeCounts),
+		bodies:     []any{statements},
 		callAt:     make(map[*ast.CallExpression]*call),
 		functionAt: make(map[any]*function),
 		functions:  make(map[string][]*function),
@@ -97,8 +98,13 @@ func (r *reader) enter(node any, in *function, outer *scope, class *ast.ClassLit
 	}
 	s.variables[syntax.Name(parameters.Rest)] = value{}
 
+	name := r.names[node]
+	if name != "" {
+		r.bodies = append(r.bodies, body)
+	}
+
 	// esbuild wraps a module in a function that is named like "bundle:1".
-	if name := r.names[node]; name != "" && !strings.ContainsAny(name, ":./") {
+	if name != "" && !strings.ContainsAny(name, ":./") {
 		in = &function{name: name, parent: in, class: class, body: body, parameters: parameters, scope: s}
 		r.functions[name] = append(r.functions[name], in)
 		r.functionAt[node] = in
