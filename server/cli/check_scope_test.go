@@ -176,6 +176,37 @@ func TestCheckExcusesOnlyALoopWhoseOutcomeIsIgnored(t *testing.T) {
 	}
 }
 
+func TestCheckKnowsWhichCallsRanInABusyProgram(t *testing.T) {
+	t.Parallel()
+	const (
+		maybe  = "const maybe = (id) => id && send(id); // lockstep-allow mutual-exclusion\n"
+		hidden = "export async function billAll() {\nfor (const id of await redis.smembers('due')) await withLock('due:' + id, 5000, () => pay(id));\n}\n"
+		missed = "my.js:16: This call of withLock() gives the lock a key but never ran"
+	)
+	for name, tt := range map[string]struct {
+		functions, before string
+		status            int
+		want              string
+	}{
+		"many calls and one that never ran": {hidden, strings.Repeat("maybe();\n", 250), exitUsage, missed},
+		"many calls on one line":            {"", strings.Repeat("maybe();", 600) + "\n", exitOK, "passed"},
+		"too many calls":                    {hidden, strings.Repeat("maybe();\n", 600), exitUsage, "could not record which of its calls ran"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			send := "export async function send(id) {\n" + tt.before + "await withLock('lock:' + id, 5000, () => pay(id));\n}"
+			expectOutput(t, []string{"check", programFile(t, lockFunctions+maybe+tt.functions+send)}, tt.status, tt.want)
+		})
+	}
+}
+
+func TestCheckSeesACallAfterTheConsoleIsFull(t *testing.T) {
+	t.Parallel()
+	file := programFile(t, lockFunctions+`import { work } from 'lockstep';
+for (let i = 0; i < 250; i++) console.log(i);
+await withLock('lock:invoice', 5000, work);`)
+	expectOutput(t, []string{"check", file}, exitOK, "The lock passed")
+}
+
 func TestCheckShowsAMissingArgumentAsUndefined(t *testing.T) {
 	t.Parallel()
 	file := programFile(t, lockFunctions+`const id = process.argv[2];

@@ -164,6 +164,12 @@ func (p *Program) Log(level, text string) {
 	p.report(trace.Event{Kind: trace.Log, What: level, Detail: shownReply(text)})
 }
 
+// Annotate records a Log event that the program did not write, such as a mark of coverage. It does not
+// count toward [MaxLogLines], so a full console cannot drop it.
+func (p *Program) Annotate(level, text string) {
+	p.report(trace.Event{Kind: trace.Log, What: level, Detail: shownReply(text)})
+}
+
 // Fail records a failure of the given kind, such as [trace.FailException].
 func (p *Program) Fail(kind, detail string) {
 	p.w.programs.failed = true

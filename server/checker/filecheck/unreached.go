@@ -110,7 +110,13 @@ func (c *checker) findUnreached(checked *Path, marks []coverage.Mark, report *lo
 }
 
 // unreachedMarks asks a program for the places that an outcome's evidence lacks, and for its calls of the lock.
+// It fails if the evidence or the answer is incomplete, because code that never ran can change any verdict.
 func (c *checker) unreachedMarks(program string, o *Outcome) (marks []coverage.Mark, calls []coverage.LockCall, err error) {
+	incomplete := &lockcheck.RunError{File: trace.ProgramFile, Reason: lockcheck.NewText("run.unrecorded-calls")}
+	if !o.Report.Evidence.HasAllCalls() {
+		return nil, nil, incomplete
+	}
+
 	request := coverage.Request{Mode: coverage.Unreached, Evidence: o.Report.Evidence}
 	for _, p := range o.Paths {
 		if p.Report != nil {
@@ -129,11 +135,16 @@ func (c *checker) unreachedMarks(program string, o *Outcome) (marks []coverage.M
 		{Name: run.ProgramParam, Value: program},
 	}}
 	c.runs++
+
 	// The answer comes before the program's first line runs.
+	answered := false
 	err = c.player.Play(c.ctx, &question, trace.Time(trace.Microsecond), func(events []trace.Event) {
 		_, marks = coverage.Split(events)
-		calls = coverage.LockCalls(events)
+		calls, answered = coverage.LockCalls(events)
 	})
+	if err == nil && !answered {
+		return nil, nil, incomplete
+	}
 	return marks, calls, err
 }
 

@@ -25,7 +25,7 @@ type Answer struct {
 	Returned string   // logged when [ReturnMarker] is called, or "" if there is no such marker
 
 	Called    []string // each is logged when [CallMarker] is first called with its index
-	LockCalls string   // logged at the start, in parts, with [CallsLogLevel]
+	LockCalls string   // logged after AtStart, in parts, with [CallsLogLevel]
 
 	edits []func()
 }

@@ -19,9 +19,6 @@ import (
 // LogLevel marks the Log events that carry a [Mark], as JSON.
 const LogLevel = "coverage"
 
-// MaxMarks is the most marks that one process reports.
-const MaxMarks = 100
-
 // A Mode selects the result of a [Request].
 type Mode string
 
@@ -60,12 +57,16 @@ func (e *Evidence) Add(other Evidence) {
 	e.Scripts = union(e.Scripts, other.Scripts)
 }
 
-// maxEvidence bounds each list of an [Evidence], because a program can invent keys without end.
-const maxEvidence = 500
+// HasAllCalls reports whether the lists of calls had room for every call that ran.
+func (e *Evidence) HasAllCalls() bool { return len(e.Ran) < MaxEvidence && len(e.Called) < MaxEvidence }
+
+// MaxEvidence bounds each list of an [Evidence], because a program can invent keys without end. It is also
+// the most marks that one process reports through each marker.
+const MaxEvidence = 500
 
 func union[T comparable](list, more []T) []T {
 	for _, item := range more {
-		if len(list) < maxEvidence && !slices.Contains(list, item) {
+		if len(list) < MaxEvidence && !slices.Contains(list, item) {
 			list = append(list, item)
 		}
 	}

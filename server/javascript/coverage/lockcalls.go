@@ -35,9 +35,6 @@ const (
 	// CallMarker is like [Marker], with an index into [Answer.Called].
 	CallMarker = "<call>"
 
-	// MaxCalled is the most calls that one process reports through [CallMarker].
-	MaxCalled = 40
-
 	// CallsLogLevel marks the Log events that carry the parts of [Answer.LockCalls].
 	CallsLogLevel = "lock-calls"
 
@@ -100,10 +97,6 @@ type foundCall struct {
 
 // lockCalls returns the entry file's calls of the lock that a request describes, in the order of their lines.
 func (c *code) lockCalls(r Request) (calls []LockCall) {
-	if len(r.Called) >= MaxCalled {
-		return nil // a call may have run without saying so
-	}
-
 	search := c.newCallSearch(r)
 	for _, found := range search.withCallersOf(search.firstCalls()) {
 		if found.File == trace.ProgramFile {
@@ -245,11 +238,8 @@ func (u *callSearch) callsFunction(s *call, f *function) bool {
 	return isUnique && (onLock || hasOwnName)
 }
 
-// encodeLockCalls returns the calls as compressed text, because a program's output is limited.
+// encodeLockCalls returns the calls as compressed text, because the size of a trace is limited.
 func encodeLockCalls(calls []LockCall) string {
-	if len(calls) == 0 {
-		return ""
-	}
 	var packed bytes.Buffer
 	w, _ := flate.NewWriter(&packed, flate.BestSpeed) // the level is valid
 	_ = json.NewEncoder(w).Encode(calls)              // every field can be encoded, and a buffer cannot fail
@@ -257,9 +247,9 @@ func encodeLockCalls(calls []LockCall) string {
 	return base64.StdEncoding.EncodeToString(packed.Bytes())
 }
 
-// LockCalls returns the calls that one client has logged in answer to an [Unreached] request. It returns
-// nil if they did not fit in its output.
-func LockCalls(events []trace.Event) (calls []LockCall) {
+// LockCalls returns the calls that one client has logged in answer to an [Unreached] request. They
+// end the answer, so ok reports whether all of the answer arrived.
+func LockCalls(events []trace.Event) (calls []LockCall, ok bool) {
 	var text strings.Builder
 	for i := range events {
 		if e := &events[i]; e.Kind == trace.Log && e.What == CallsLogLevel {
@@ -268,7 +258,7 @@ func LockCalls(events []trace.Event) (calls []LockCall) {
 	}
 	unpacked := flate.NewReader(base64.NewDecoder(base64.StdEncoding, strings.NewReader(text.String())))
 	if json.NewDecoder(io.LimitReader(unpacked, maxDecoded)).Decode(&calls) != nil {
-		return nil
+		return nil, false
 	}
-	return calls
+	return calls, true
 }

@@ -17,7 +17,7 @@ func (c *code) unreached(r Request) []Mark {
 
 	marks := u.uncheckedLeases(checked)
 	for _, s := range c.sites {
-		if len(marks) >= MaxMarks || u.ran[s.Place] || !u.concerns(s) {
+		if u.ran[s.Place] || !u.concerns(s) {
 			continue
 		}
 		if u.isScriptFallback(s) {
@@ -26,8 +26,7 @@ func (c *code) unreached(r Request) []Mark {
 		marks = append(marks, u.markUnreached(s, checked))
 	}
 
-	marks = slices.Concat(marks, u.unsentScripts(r.Scripts), u.unreachedBypasses(), u.riskyCleanups(), u.entries(r))
-	return marks[:min(len(marks), MaxMarks)]
+	return slices.Concat(marks, u.unsentScripts(r.Scripts), u.unreachedBypasses(), u.riskyCleanups(), u.entries(r))
 }
 
 // addOtherLockShapes adds the keys of leases and of the locks that never ran, so that the other

@@ -34,7 +34,7 @@ func (p *process) startCoverage() {
 	}
 	log := func(text string) {
 		defer p.resume()
-		p.client.Log(coverage.LogLevel, text)
+		p.client.Annotate(coverage.LogLevel, text)
 	}
 
 	for _, text := range answer.AtStart {
@@ -45,22 +45,22 @@ func (p *process) startCoverage() {
 	}
 
 	for chunk := range slices.Chunk([]byte(answer.LockCalls), outlineChunk) {
-		p.client.Log(coverage.CallsLogLevel, string(chunk))
+		p.client.Annotate(coverage.CallsLogLevel, string(chunk))
 		p.resume()
 	}
 
-	define := func(marker string, marks []string, limit int) {
-		logged := make(map[int64]bool)
+	define := func(marker string, marks []string) {
+		logged := make(map[string]bool) // by text, because the calls on one line may share a mark
 		p.defineMarker(marker, func(call sobek.FunctionCall) sobek.Value {
 			i := call.Argument(0).ToInteger()
 			isMark := i >= 0 && i < int64(len(marks))
-			if isMark && !logged[i] && len(logged) < limit {
-				logged[i] = true
+			if isMark && !logged[marks[i]] && len(logged) < coverage.MaxEvidence {
+				logged[marks[i]] = true
 				log(marks[i])
 			}
 			return p.vm.NewArray()
 		})
 	}
-	define(coverage.Marker, answer.Reached, coverage.MaxMarks)
-	define(coverage.CallMarker, answer.Called, coverage.MaxCalled)
+	define(coverage.Marker, answer.Reached)
+	define(coverage.CallMarker, answer.Called)
 }
