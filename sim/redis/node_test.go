@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"lockstep/sim/redis/resp"
 	"lockstep/sim/trace"
@@ -231,9 +232,10 @@ func TestNoGoroutines(t *testing.T) {
 		n.Restart()
 		n.Close()
 	}
-	// A goroutine that miniredis has waited for may not have exited yet.
+	// A goroutine that miniredis has waited for may not have exited yet. Yielding is not enough, because
+	// its thread may be waiting for a processor.
 	for i := 0; runtime.NumGoroutine() > before && i < 10_000; i++ {
-		runtime.Gosched()
+		time.Sleep(time.Millisecond)
 	}
 	if after := runtime.NumGoroutine(); after > before {
 		t.Errorf("%d goroutines before, %d after", before, after)
