@@ -70,9 +70,6 @@ const (
 		lessons/code/tests/internal/java_test.go lessons/code/tests/internal/postgres_test.go
 		lessons/code/tests/js/pod* lessons/code/testdata/callers/*.*`
 
-	// This gives a sample to lockstep check, as a file or as a process. The JavaScript samples need both.
-	samplesCheck = "lessons/code/tests/internal/fault_check_test.go"
-
 	// The complete job has its own test, and no other sample uses it.
 	completeJob = "lessons/code/internal/job lessons/code/before-you-ship"
 

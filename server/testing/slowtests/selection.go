@@ -32,9 +32,7 @@ func selectTests(files []testFile, changed []string) (selected []testFile, leftO
 
 	affected := affectedRules(files, changed)
 	sampleEdits := slices.DeleteFunc(slices.Clone(changed), func(file string) bool { return matches(completeJob, file) })
-	affectsAllSamples := slices.ContainsFunc(sampleEdits, func(file string) bool {
-		return matches(sharedBySamples, file) && file != samplesCheck
-	})
+	affectsAllSamples := anyMatches(sharedBySamples, sampleEdits)
 
 	skipped := make(map[rule]int) // the number of tests
 	for _, f := range files {
@@ -82,9 +80,6 @@ var sampleFolder = regexp.MustCompile(`^lessons/code/(?:testdata/callers/)?([\w-
 // faultPatterns selects the subtests of faultsTest for the lessons whose samples have changed.
 func faultPatterns(changed []string) (patterns []string) {
 	for _, file := range changed {
-		if file == samplesCheck {
-			patterns = append(patterns, faultsTest+"/^mjs$")
-		}
 		folder := sampleFolder.FindStringSubmatch(file)
 		if folder == nil || matches(notSamples, file) {
 			continue

@@ -27,7 +27,6 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 		rooms     = "server/classroom/clustertest ^TestSmallFailover$"
 		demo      = "server/live/demo ^TestOnRealRedis$"
 		java      = faults + "/^java$"
-		scripts   = faults + "/^mjs$"
 	)
 	always := []string{
 		"server/testing/releasetest ^TestReleased27c134dData$", "server/cli ^TestServersOnRedis$",
@@ -46,7 +45,6 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 		"lessons/code/testdata/callers/run-once/once.shutdown.mjs": {samples, runOnce, exercises, checks},
 		"lessons/code/the-first-lock/FirstLock.java":               {samples, java, exercises, checks},
 		"lessons/code/shared/release.mjs":                          {samples, faults, exercises, checks},
-		"lessons/code/tests/internal/fault_check_test.go":          {samples, scripts, exercises, checks},
 		"lessons/code/tests/internal/fault_rig_test.go":            {samples, faults, exercises, checks},
 		"server/checker/lockcheck/probe.go":                        {checks, languages, exercises},
 		"server/checker/sandbox/server.go":                         {languages},
@@ -62,7 +60,7 @@ func TestAChangeSelectsItsTests(t *testing.T) {
 				runs[j.folder+" "+pattern] = true
 			}
 		}
-		for _, test := range append([]string{checks, languages, exercises, samples, faults, runOnce, java, scripts, rooms, demo}, always...) {
+		for _, test := range append([]string{checks, languages, exercises, samples, faults, runOnce, java, rooms, demo}, always...) {
 			if want := slices.Contains(want, test) || slices.Contains(always, test); runs[test] != want {
 				t.Errorf("after a change to %s, %s runs: %v, want %v", changed, test, runs[test], want)
 			}

@@ -172,10 +172,8 @@ func (r *rig) inject(f fault, attempts int) (failures []*failure) {
 	for _, trial := range trials {
 		for attempt := 1; ; attempt++ {
 			start := time.Now()
-			failure := r.ready()
-			if failure == nil {
-				failure = trial.run()
-			}
+			isLastRetry := attempt > 1 && attempt == attempts
+			failure := r.attempt(trial, isLastRetry)
 			label := fmt.Sprintf("%s, %s (%.0f s)", f.name, trial.name, time.Since(start).Seconds())
 			if failure == nil {
 				r.t.Logf("%s: survives", label)
@@ -194,6 +192,25 @@ func (r *rig) inject(f fault, attempts int) (failures []*failure) {
 		}
 	}
 	return failures
+}
+
+// runningTrials lets any number of trials run together, or one alone.
+var runningTrials sync.RWMutex
+
+// attempt runs a trial once. Running it alone shows whether the other samples' load caused a timeout: on slow
+// cores, a new JVM can need longer than its sample's 3 s for a TLS handshake.
+func (r *rig) attempt(trial trial, alone bool) *failure {
+	turn := runningTrials.RLocker()
+	if alone {
+		turn = &runningTrials
+	}
+	turn.Lock()
+	defer turn.Unlock()
+
+	if failure := r.ready(); failure != nil {
+		return failure
+	}
+	return trial.run()
 }
 
 // A control is a sample with a bug put back, which the suite must catch. It has no expectations.
