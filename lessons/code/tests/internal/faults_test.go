@@ -162,6 +162,31 @@ func TestOnlyTimeoutsAreRepeated(t *testing.T) {
 	}
 }
 
+// This test is not parallel, so that no other trial holds or waits for runningTrials.
+func TestTheLastAttemptRunsAlone(t *testing.T) {
+	samples := findSamples(t)
+	s := samples[slices.IndexFunc(samples, func(s sample) bool { return s.name == "releasing-safely/release.mjs" })]
+	r := observedRig(t, s, prepareJavaScript(t, nil)(t, s), nil)
+
+	var admitsOthers []bool
+	stuck := trial{"stuck", func() *failure {
+		admitted := runningTrials.TryRLock()
+		if admitted {
+			runningTrials.RUnlock()
+		}
+		admitsOthers = append(admitsOthers, admitted)
+		return hangs.because("every time")
+	}}
+	unexpected, _ := r.compare(fault{"lasting", func(*rig) ([]trial, string) { return []trial{stuck}, "" }})
+
+	if want := []bool{true, true, false}; !slices.Equal(admitsOthers, want) {
+		t.Errorf("other trials could run beside each attempt: %v, want %v", admitsOthers, want)
+	}
+	if len(unexpected) != 1 {
+		t.Errorf("got %d failures, want 1", len(unexpected))
+	}
+}
+
 // inject runs a fault's trials and returns their failures. It repeats a trial that times out unexpectedly.
 func (r *rig) inject(f fault, attempts int) (failures []*failure) {
 	r.fault = f.name
