@@ -46,8 +46,6 @@ livepage.unknown: "unknown"
 livepage.unreadable: "unreadable"
 livepage.follows: "follows {node}"
 livepage.detached: "detached"
-livepage.issued: "issued token {n}"
-livepage.issued.short: "issued {n}"
 
 # Clauses of a conclusion.
 fault-answer.read.note: "Outside the demo’s steps: {change}."

@@ -46,8 +46,6 @@ livepage.unknown: "tidak diketahui"
 livepage.unreadable: "gagal dibaca"
 livepage.follows: "mengikut {node}"
 livepage.detached: "terpisah"
-livepage.issued: "token {n} dikeluarkan"
-livepage.issued.short: "token {n}"
 
 # Clauses of a conclusion.
 fault-answer.read.note: "Di luar langkah demo: {change}."

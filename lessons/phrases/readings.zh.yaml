@@ -46,8 +46,6 @@ livepage.unknown: "未知"
 livepage.unreadable: "无法读取"
 livepage.follows: "复制 {node}"
 livepage.detached: "已脱离"
-livepage.issued: "已发放令牌 {n}"
-livepage.issued.short: "已发放 {n}"
 
 # Clauses of a conclusion.
 fault-answer.read.note: "演示步骤之外：{change}。"

@@ -172,7 +172,7 @@ func (c *chain) explainViolation(e *trace.Event) {
 	}
 }
 
-// explainAccess explains a read or write. If the resource refused it because of an earlier access, the
+// explainAccess explains a read or write. If the resource refused it because of an earlier access or token, the
 // chain includes that one.
 func (c *chain) explainAccess(e *trace.Event) {
 	if !Refusal(e) || e.Why == trace.WhyNoFence {
@@ -184,11 +184,20 @@ func (c *chain) explainAccess(e *trace.Event) {
 	}
 
 	fenced := e.Why == trace.WhyStaleNumber || e.Why == trace.WhyAnothers
+	issuesHigher := func(p *trace.Event) bool {
+		return fenced && p.From == e.Resource && p.To != e.Who && p.IssuedFence() > e.Fence
+	}
 	earlier := c.before(e, func(p *trace.Event) bool {
 		fencingRead := fenced && p.Kind == trace.Read && p.Fence >= e.Fence && p.Who != e.Who
-		return p.Resource == e.Resource && !Refusal(p) && (p.Kind == trace.Write || fencingRead)
+		conflicts := p.Resource == e.Resource && !Refusal(p) && (p.Kind == trace.Write || fencingRead)
+		return conflicts || issuesHigher(p)
 	})
-	c.explainConflict(e, earlier, "")
+
+	other := ""
+	if earlier != nil && issuesHigher(earlier) {
+		other = earlier.To
+	}
+	c.explainConflict(e, earlier, other)
 }
 
 // explainConflict cites the reasons why a read or write reached the resource after a conflicting

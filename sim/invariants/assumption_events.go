@@ -217,7 +217,9 @@ func (g *guarantees) read(v *view, e *trace.Event) {
 		return
 	}
 	usesFencing := r.info.Guard == guardFencing && v.who.info.Fence != ""
-	if usesFencing && e.OK && e.Fence == 0 {
+	// A built-in client reads after it gets its token, so a resource that issued the token has already seen it.
+	tokenIsKnown := v.who.info.Fence == trace.FenceResource && !v.who.isProgram()
+	if usesFencing && e.OK && e.Fence == 0 && !tokenIsKnown {
 		g.violated |= readsCarryToken
 	}
 }

@@ -30,9 +30,10 @@
 //
 // Fencing follows Kleppmann ("How to do distributed locking", 2016), including its limit:
 // the resource refuses a stale token only after it has seen a higher one, in a write or in
-// a read with FENCE. Issuing a token with NUMBER does not count as seeing it. An equal token
-// is accepted only from the same client. Compare-and-set with a unique token is the
-// alternative that antirez proposed in his reply (news/101).
+// a read with FENCE, or has issued one. NUMBER stands for UPDATE … SET fence = fence + 1, so
+// its token is the highest at once. An equal token is accepted only from the same client.
+// Compare-and-set with a unique token is the alternative that antirez proposed in his reply
+// (news/101).
 //
 // For the unique constraint, a unit of stock is identified by the count that was read: a
 // client that reads 5 sells unit 5. A line is identified by its KEY, so the constraint

@@ -22,6 +22,12 @@ func (r *Resource) checkGuard(client string, req request) string {
 	return ""
 }
 
+// nextFence issues the next fencing token, which shuts out the earlier ones at once.
+func (r *Resource) nextFence(client string) int64 {
+	r.highest = fencingToken{r.highest.value + 1, client}
+	return r.highest.value
+}
+
 // checkFence records a fencing token and returns the reason for refusing it, or "".
 func (r *Resource) checkFence(client string, token int64) string {
 	switch {

@@ -32,10 +32,9 @@ type Resource struct {
 	config  Config
 	value   string
 	version int64 // writes applied so far
-	issued  int64 // the last fencing token that NUMBER issued
 	now     trace.Time
 
-	highest fencingToken         // the highest fencing token seen, and its client
+	highest fencingToken         // the highest fencing token issued or seen, and its client
 	keys    map[string]keyRecord // with the IdempotencyKey guard: the keys of applied writes
 	done    map[string]bool      // with the UniqueConstraint guard: the unique keys of applied writes
 }
@@ -101,9 +100,8 @@ func (r *Resource) Do(client string, cmd []string) Result {
 		return r.write(client, req)
 	}
 
-	// NUMBER issues the next fencing token.
-	r.issued++
-	return Result{Reply: "(integer) " + strconv.FormatInt(r.issued, 10), Value: r.value, Version: r.version}
+	token := r.nextFence(client) // NUMBER
+	return Result{Reply: "(integer) " + strconv.FormatInt(token, 10), Value: r.value, Version: r.version}
 }
 
 func (r *Resource) read(client string, req request) Result {

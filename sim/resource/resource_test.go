@@ -77,10 +77,11 @@ func TestCommandSequences(t *testing.T) {
 			"A WRITE charge paid BASE 0 KEY a FENCE 33 -> OK 1",
 			"B WRITE charge paid BASE 0 KEY b FENCE 34 -> OK 2",
 		}},
-		{"fencing: issuing a token does not block lower ones", Config{Kind: Ledger, Guard: Fencing}, []string{
+		{"fencing: issuing a token blocks lower ones", Config{Kind: Ledger, Guard: Fencing}, []string{
 			"A NUMBER -> (integer) 1",
 			"B NUMBER -> (integer) 2",
-			"A WRITE charge paid BASE 0 KEY a FENCE 1 -> OK 1",
+			"A WRITE charge paid BASE 0 KEY a FENCE 1 -> REFUSED stale number",
+			"B WRITE charge paid BASE 0 KEY b FENCE 2 -> OK 1",
 		}},
 		{"fencing: equal tokens pass from the same holder only", Config{Kind: Stock, Guard: Fencing, Initial: "5"}, []string{
 			"A WRITE sell 4 BASE 0 KEY a1 FENCE 7 -> OK 1",
@@ -173,8 +174,8 @@ func TestResultFields(t *testing.T) {
 		{"READ FENCE 2", Result{Reply: "0 5", Op: OpRead, OK: true, Value: "5", Fence: 2}},
 		{"WRITE sell 4 BASE 0 KEY k FENCE 3", Result{Reply: "OK 1", Op: OpSell, OK: true, Value: "4", Version: 1, Fence: 3}},
 		{"WRITE sell 3 BASE 1 KEY k FENCE 2", Result{Reply: "REFUSED stale number", Op: OpSell, Why: trace.WhyStaleNumber, Value: "4", Version: 1, Base: 1, Fence: 2}},
-		{"NUMBER", Result{Reply: "(integer) 1", Value: "4", Version: 1}},
-		{"NUMBER", Result{Reply: "(integer) 2", Value: "4", Version: 1}},
+		{"NUMBER", Result{Reply: "(integer) 4", Value: "4", Version: 1}},
+		{"NUMBER", Result{Reply: "(integer) 5", Value: "4", Version: 1}},
 	} {
 		if got := do(r, "A", tt.line); got != tt.want {
 			t.Errorf("%s: %+v, want %+v", tt.line, got, tt.want)

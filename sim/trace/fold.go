@@ -231,6 +231,11 @@ func (s *State) applySend(e *Event) {
 	if len(e.Cmd) > 0 && e.Purpose == ToAcquire {
 		s.recordVoteRequest(e.Msg)
 	}
+	if token := e.IssuedFence(); token > 0 {
+		if r := s.Resource(e.From); r != nil {
+			r.Fence = max(r.Fence, token)
+		}
+	}
 }
 
 func (s *State) applyDeliver(e *Event) {

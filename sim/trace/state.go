@@ -110,7 +110,7 @@ type ActivityState struct {
 type ResourceState struct {
 	ResourceInfo
 	Version int64  // the number of writes applied
-	Fence   int64  // the highest fencing token that it has seen
+	Fence   int64  // the highest fencing token that it has issued or seen
 	Last    *Event // its latest Read or Write event
 }
 

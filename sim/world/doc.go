@@ -47,4 +47,4 @@ package world
 // Version is the engine version. It must change whenever an existing run would produce a
 // different trace, so that a link from an older engine is flagged instead of silently showing
 // a different result.
-const Version = "13"
+const Version = "14"

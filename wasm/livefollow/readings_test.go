@@ -8,7 +8,6 @@ import (
 	"lockstep/server/testing/coursetest"
 	"lockstep/sim/analysis/livereading"
 	"lockstep/sim/trace"
-	"lockstep/web/picture/labels"
 	"lockstep/web/picture/still"
 	"lockstep/web/playback/pacing"
 	"lockstep/web/playback/walltime"
@@ -141,18 +140,6 @@ func TestQuickRestartIsCaptionedOnce(t *testing.T) {
 			if got := strings.Trim(strings.Join(slices.Compact(captions), "|"), "|"); got != want {
 				t.Errorf("with reduced motion %t and a gap of %v, the captions are %s", reducedMotion, gap, got)
 			}
-		}
-	}
-}
-
-func TestGateShowsTheTokenThatItHasIssued(t *testing.T) {
-	p := joinDemo(t, "paused-redlock")
-	s := p.Player.State().Clone()
-	s.Resources[0].Guard, s.Client("A").Fence = "fencing", trace.FenceResource
-	for want, fence := range map[string]int64{"no token yet": 0, "issued token 1": 1} {
-		s.Latest(func(e *trace.Event) bool { return e.Kind == trace.Hold }).Fence = fence
-		if got := labels.FirstTokens(s, &s.Resources[0]); p.Say.Say(got.Key, got.Args...) != want {
-			t.Errorf("the gate says %v, want %q", got, want)
 		}
 	}
 }

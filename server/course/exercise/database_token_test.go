@@ -29,7 +29,7 @@ var databaseTokenSubmissions = []submission{
 	wrong("no retry", 2, noLine, "A did not try again", retryTest, retryTest+" && false"),
 	wrong("a retry with the old token", 2, noLine, "with a new token", getFence, "const fence = (globalThis.kept ??= await nextFence());"),
 	wrong("a retry without the lock", 2, "work(", "A used a new token without", fencedWork, "return await work({ fence }) ||\nawait work({ fence: await nextFence() });"),
-	wrong("a read without the token", 2, noLine, "", workImport, stepImport,
+	right("a read without the token", workImport, stepImport,
 		fencedWork, "enter(); try { await read(); await wait(); return await write({ fence }); } finally { leave(); }"),
 	wrong("a retry only if the lock was lost", 3, noLine, "B did not try again", fencedWork, "return await work({ fence }) || await client.get(key) === token;"),
 	wrong("a Redis counter", 4, "client.incr", "higher token", "nextFence()", `client.incr("fence")`),

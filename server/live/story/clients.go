@@ -158,11 +158,9 @@ func (p *plot) accessRow(e *trace.Event, action, result string) row {
 	}
 
 	switch {
-	case e.OK:
-		p.highestFence = max(p.highestFence, e.Fence)
 	case e.Why == trace.WhyStaleNumber:
-		result = p.say.Say("demo.story.rejected.stale", "n", decimal(e.Fence), "highest", decimal(p.highestFence))
-	default:
+		result = p.say.Say("demo.story.rejected.stale", "n", decimal(e.Fence), "highest", decimal(p.state.Resources[0].Fence))
+	case !e.OK:
 		result = p.say.Say("demo.story.rejected")
 	}
 	return row{who: e.Who, action: action, result: result}

@@ -43,10 +43,9 @@ type plot struct {
 	start   trace.Event
 	steps   []*step
 
-	state        trace.State // after the current event
-	turns        map[string]*turn
-	highestFence int64    // that the resource has accepted
-	expired      []string // the nodes whose key has expired, while others still have it
+	state   trace.State // after the current event
+	turns   map[string]*turn
+	expired []string // the nodes whose key has expired, while others still have it
 
 	promoted       bool // the sentinels have promoted a replica
 	keyChanged     bool // from outside the demo

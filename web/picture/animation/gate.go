@@ -96,11 +96,7 @@ func (f *Frame) gateOutline(r *trace.ResourceState, b box) {
 func (f *Frame) loweredGateLabel(r *trace.ResourceState, bar box, alpha float64) {
 	text := labels.GuardState(r)
 	if r.Guard == "fencing" {
-		text = labels.FirstTokens(f.state, r)
-	}
-	issuesToken := func(x *exchange) bool { return x.request().To == r.ID && x.request().Purpose == trace.ToNumber }
-	if slices.ContainsFunc(f.subject.exchanges, issuesToken) {
-		text = labels.Text{} // the state learns of the token only when its client holds the lock
+		text = labels.Say("scene.pod.no-token-yet")
 	}
 
 	f.group("", alpha)
@@ -123,6 +119,9 @@ func (f *Frame) raised(r *trace.ResourceState) float64 {
 		return float64(min(r.Version, 1))
 
 	case r.Guard == "fencing":
+		if slices.ContainsFunc(f.state.Clients, func(c trace.ClientState) bool { return c.Fence == trace.FenceResource }) {
+			return float64(min(r.Fence, 1)) // the history has no event for the issue of a token
+		}
 		for _, e := range f.state.History {
 			if e.Resource == r.ID && isAccess(e) && (e.Fence > 0 || blocked(e)) {
 				return f.ageOf(e).grown(riseTime)

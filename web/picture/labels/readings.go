@@ -1,7 +1,6 @@
 package labels
 
 import (
-	"strconv"
 	"strings"
 
 	"lockstep/sim/analysis/belief"
@@ -81,16 +80,4 @@ func FormerRole(n *trace.NodeState) Text {
 		return Say("livepage.detached")
 	}
 	return Say("scene.old-primary")
-}
-
-// FirstTokens describes a fencing guard that has not checked a token yet, although it may have issued one.
-func FirstTokens(s *trace.State, r *trace.ResourceState) Text {
-	issued := s.Latest(func(e *trace.Event) bool {
-		c := s.Client(trace.ClientID(e.Who))
-		return e.Kind == trace.Hold && e.Fence > 0 && c != nil && c.Fence == trace.FenceResource && c.Resource == r.ID
-	})
-	if issued == nil {
-		return Say("scene.pod.no-token-yet")
-	}
-	return Say("livepage.issued", "n", strconv.FormatInt(issued.Fence, 10))
 }
