@@ -63,16 +63,22 @@ func outlineOf(request string) string {
 	})
 }
 
-// askModel asks a question, and compares the model's request with testdata/ask/NAME.txt. The
-// request must also match the patterns, except those that start with "!".
-func (p tutorPage) askModel(name, question string, patterns ...string) {
+// requestFor asks a question, and returns what the model got.
+func (p tutorPage) requestFor(question string) string {
 	p.t.Helper()
 	p.wait(`!document.querySelector(".ask-panel").hidden`)
 	p.submitQuestion(question)
 	p.wait(`document.querySelector("#ask-status b").textContent !== document.querySelector(".ask-panel").dataset.waiting`)
 	p.activate(".model > button")
 	p.waitForText(".model-text", "Noted.")
-	request := <-p.requests
+	return <-p.requests
+}
+
+// askModel asks a question, and compares the model's request with testdata/ask/NAME.txt. The
+// request must also match the patterns, except those that start with "!".
+func (p tutorPage) askModel(name, question string, patterns ...string) {
+	p.t.Helper()
+	request := p.requestFor(question)
 	for _, pattern := range patterns {
 		pattern, absent := strings.CutPrefix(pattern, "!")
 		if regexp.MustCompile("(?s)"+pattern).MatchString(request) == absent {
@@ -183,6 +189,33 @@ await redis.quit();`)
 	p.activate("#ask-open")
 	p.askModel("check", "我的代码哪里错了", patterns...)
 	p.wait(`[...document.querySelectorAll("#check-findings > li > p")].every(p => document.querySelector("#ask-status p").innerText.split("\n").includes(p.firstChild.textContent))`)
+}
+
+func TestAskKeepsTheEditorsErrorsFromTheModel(t *testing.T) {
+	t.Parallel()
+	const start = "import { work } from 'lockstep';\nconst key = btoa('sk_live');\n"
+	for name, tt := range map[string]struct{ page, button, code, want string }{
+		"a run":             {"en/code", "#program-run", "throw new RangeError(key);\nawait work();", "RangeError: ***"},
+		"a syntax error":    {"en/code", "#program-run", "let a c2tfbGl2;", "syntax error at line 3"},
+		"a lock check":      {"zh/code", "#program-check", "console.log(key);\nif (!key) await work();", "***"},
+		"an exercise check": {"ms/code?exercise=releasing-safely/write-release", "#program-run", "throw new RangeError(key);", "RangeError: ***"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := openTutor(t, tt.page, laptop)
+			p.waitEditorReady()
+			p.write(start + tt.code)
+			p.activate(tt.button)
+			p.waitForText("section.program", "c2tfbGl2")
+			p.activate("#ask-open")
+			request := p.requestFor("why?")
+			if strings.Contains(request, "c2tf") {
+				t.Errorf("the model got the key:\n%s", request)
+			}
+			if !strings.Contains(request, tt.want) {
+				t.Errorf("the model did not get %q:\n%s", tt.want, request)
+			}
+		})
+	}
 }
 
 // coveredByAskJS lists the controls and the words under the floating button.

@@ -51,6 +51,8 @@ interface ProgramRun {
 interface FailedCheck {
   name?: string;
   actual: string;
+  /** What the program or the compiler threw. The tutor's model does not get it. */
+  message?: string;
   cause?: string;
   line?: number;
   at?: number;

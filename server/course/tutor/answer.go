@@ -140,7 +140,7 @@ func explainFailure(say phrase.Catalog, c *Context) Answer {
 	answer.Decisive = true
 	if c.Check != nil {
 		answer.Title = c.Check.Actual
-		answer.Note = c.Check.Cause
+		answer.Note = strings.TrimSpace(c.Check.Message + "\n" + c.Check.Cause)
 		answer.Source = c.sourceLine(say, c.Check.Line)
 	}
 

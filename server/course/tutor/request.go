@@ -63,11 +63,12 @@ type Request struct {
 // Check is a failure as the page reports it: a check of an exercise, a finding, an error in the
 // program or the goal of a challenge. It can fail although the run's own verdict is good.
 type Check struct {
-	Name   string      `json:"name"`   // what was required
-	Actual string      `json:"actual"` // what happened instead
-	Cause  string      `json:"cause"`
-	Line   int         `json:"line"` // in the learner's program, or 0
-	At     *trace.Time `json:"at"`   // nil if no single moment is to blame
+	Name    string      `json:"name"`    // what was required
+	Actual  string      `json:"actual"`  // what happened instead
+	Message string      `json:"message"` // what the program or the compiler threw
+	Cause   string      `json:"cause"`
+	Line    int         `json:"line"` // in the learner's program, or 0
+	At      *trace.Time `json:"at"`   // nil if no single moment is to blame
 }
 
 // ShortenQuestion keeps the start of a long question, such as a pasted stack trace. It reports

@@ -80,7 +80,7 @@ func (c *Context) DescribeTask(say phrase.Catalog) []string {
 
 // describe states what happened, with those details of the check that the earlier text lacks.
 func (c *Check) describe(say phrase.Catalog, earlier string) string {
-	parts := []string{c.Name, c.Actual, c.Cause}
+	parts := []string{c.Name, c.Actual, c.Message, c.Cause}
 	if c.Line > 0 {
 		parts = append(parts, say.Say("editor.place", "n", strconv.Itoa(c.Line)))
 	}

@@ -203,10 +203,10 @@ export function describeCode() {
   const isEdited = normalize(results.source) !== source;
   if (!problem || showsFailedCheck || isEdited) return { code: source, otherCode, check };
 
-  const cause = [problem.message, problem.advice].filter(Boolean).join("\n");
+  const { title: actual, message, advice: cause } = problem;
   const line = problem.file === "driver" ? 0 : problem.line;
   // The run is empty, because the picture may still show the last code that ran.
-  return { code: source, otherCode, run: "", check: { actual: problem.title, cause, line } };
+  return { code: source, otherCode, run: "", check: { actual, message, cause, line } };
 }
 
 // ---- Submitting ----

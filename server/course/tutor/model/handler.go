@@ -119,12 +119,12 @@ func (t *Tutor) serve(s Site, out *eventWriter, w http.ResponseWriter, r *http.R
 func (t *Tutor) answer(ctx context.Context, s Site, req *request, page *tutor.Context, out *eventWriter) (cut bool, err error) {
 	hits := s.Search(req.Request, page)
 	req.OtherCode = append(req.OtherCode, programsOf(page.Run)...) // before edited code replaces the run
-	codeErr := s.runEditedCode(ctx, req, page)
-	suggested, cut, err := t.generate(ctx, s.Log, s.prompt(req, page, hits, codeErr), out)
+	problem := s.checkCode(ctx, req, page)
+	suggested, cut, err := t.generate(ctx, s.Log, s.prompt(req, page, hits, problem), out)
 	if mayBeOverflow(err) && len(req.History)+len(hits) > 0 {
 		// Try once more, without the conversation and the search results.
 		req.History = nil
-		suggested, cut, err = t.generate(ctx, s.Log, s.prompt(req, page, nil, codeErr), out)
+		suggested, cut, err = t.generate(ctx, s.Log, s.prompt(req, page, nil, problem), out)
 	}
 	if err != nil || suggested == "" {
 		return cut, err

@@ -2,15 +2,12 @@ package model
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"slices"
 	"strings"
 
 	"lockstep/server/checker/checkreport"
-	"lockstep/server/course/exercise"
 	"lockstep/server/course/tutor"
-	"lockstep/sim/causality"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/sim/truncate"
@@ -47,7 +44,7 @@ Every client runs the learner's Node.js code. From the 'lockstep' module, await 
 Every client runs this Node.js code, and the simulator calls its exported handle(request) for each request. From the 'lockstep' module, db.get(key), db.set(key, value, { ifVersion }) and db.insert(value, { unique }) query the database, sleep(ms) waits and id is the client's name.`
 
 	redactedPrompt = `
-For privacy, ` + hidden + ` replaces some of the learner's strings and comments. It is not a mistake in the code.`
+For privacy, ` + hidden + ` replaces some of the learner's strings and comments, and all that the program logged or threw. It is not a mistake in the code.`
 
 	experimentPrompt = `
 You may end your reply with one experiment. The simulator applies it to the learner's run and shows the result, so do not state the result yourself. Use exactly this form, with names from the setup:
@@ -71,35 +68,15 @@ Entries for "set": "network.latency": "20ms"`
 	whyQuestion    = "Why did this happen?"
 )
 
-// runEditedCode replaces the page's run if the learner has edited the code since running
-// it, so that events and experiments match the code that the model reads.
-func (s Site) runEditedCode(ctx context.Context, req *request, page *tutor.Context) error {
-	if page.Run == nil || page.Code == "" || page.Code == page.Run.Program() {
-		return nil
-	}
-	req.edited = page.Check != nil
-	edited := exercise.WithProgram(*page.Run, page.Code)
-
-	// The old run no longer applies, even if the new code does not run.
-	page.Run = nil
-	page.Events = nil
-	page.Selected = nil
-
-	played, err := s.Runs.Trace(ctx, s.Library.Link(&edited))
-	if err != nil {
-		return s.hideInternal(err)
-	}
-	page.Run = &edited
-	page.Events = causality.Pointers(played.Events)
-	return nil
-}
-
 // prompt returns the messages for a request: the system prompt, the last turns of the conversation,
-// and the question with its reference material. codeErr is why the learner's code does not run.
+// and the question with its reference material. problem is the result of [Site.checkCode].
 // Passwords are masked in all of them, and a [redactor] edits the material.
-func (s Site) prompt(req *request, page *tutor.Context, hits []tutor.Hit, codeErr error) []message {
+func (s Site) prompt(req *request, page *tutor.Context, hits []tutor.Hit, problem string) []message {
 	redact := s.newRedactor(page, req.OtherCode)
 	page = redact.events(page)
+	if page.Code != "" || len(req.OtherCode) > 0 {
+		page = withoutQuotedOutput(page, s.Phrases)
+	}
 	code, codePrompt := s.codeOf(page, redact)
 
 	system := rolePrompt
@@ -107,10 +84,7 @@ func (s Site) prompt(req *request, page *tutor.Context, hits []tutor.Hit, codeEr
 		system += experimentPrompt + exampleSettings(page)
 	}
 	if code != "" {
-		system += codePrompt
-	}
-	if strings.Contains(code, hidden) {
-		system += redactedPrompt
+		system += codePrompt + redactedPrompt
 	}
 	messages := []message{{Role: "system", Content: system}}
 	add := func(role, content string) {
@@ -124,9 +98,8 @@ func (s Site) prompt(req *request, page *tutor.Context, hits []tutor.Hit, codeEr
 
 	code = checkreport.HidePasswords(code) // before a cut can make one unrecognizable
 	material := s.courseMaterial(page, hits, redact) + s.runMaterial(req, page) + tagged("code", code, maxCode)
-	if codeErr != nil {
-		material += tagged("result", "The code does not run: "+redact.output(codeErr.Error()), maxVerdict)
-	}
+	material += tagged("result", problem, maxVerdict)
+
 	// The instruction and the language come last, where small models follow them best.
 	question := fmt.Sprintf("Question: %s\n\n%s Reply in %s.",
 		cmp.Or(req.Question, whyQuestion), req.instruction(page), languageNames[s.Lang])
@@ -139,7 +112,7 @@ func (s Site) codeOf(page *tutor.Context, redact *redactor) (code, codePrompt st
 	if page.Run == nil || !page.Events[0].HasTraffic() {
 		return redact.code, programPrompt
 	}
-	if page.Code == "" {
+	if len(programsOf(page.Run)) == 0 {
 		return s.Library.Programs(page.Run)[trace.ProgramFile], handlerPrompt // the scenario's own
 	}
 	return redact.code, handlerPrompt

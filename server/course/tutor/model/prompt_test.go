@@ -32,7 +32,7 @@ func TestPrompt(t *testing.T) {
 
 	req.Code = "let a;\nlet = = 1;"
 	prompt := f.promptFor(req)
-	wantContains(t, prompt, req.Code, "does not run: line 2")
+	wantContains(t, prompt, "does not compile: syntax error at line 2")
 	if strings.Contains(prompt, "</events>") {
 		t.Error("the prompt has the events of different code")
 	}

@@ -27,8 +27,8 @@ const (
 // A redactor keeps the strings and comments of a user's code from the model, because any of them may be a
 // secret. It exempts the names of modules, Redis's keywords, the run's commands and the exercise's starter.
 //
-// A message can quote a string in part, as in "Error: bad key sk_live_4eC3…", so a redactor looks for
-// fragments. It cannot recognize a string that the code has encoded.
+// A result, a stored value or a note can quote a string in part, as in "It returns sk_live_4eC3…", so a
+// redactor looks for fragments there. It removes what a program has logged or thrown whole: see [summarize].
 type redactor struct {
 	code      string          // the program that the model reads, redacted
 	public    string          // that code, the run's commands and the starter
@@ -80,11 +80,13 @@ func (s Site) wording(page *tutor.Context) string {
 	return strings.Join(texts, "\x00")
 }
 
-// commandsOf returns the distinct arguments and replies of a run's commands, without their passwords.
+// commandsOf returns the distinct arguments and replies of a run's Redis commands, without their passwords.
 func commandsOf(events []*trace.Event) string {
 	texts := make(map[string]bool)
 	for _, e := range events {
-		if len(e.Cmd) == 0 || hasCredentials(e.Cmd) {
+		isTarget := func(n trace.NodeInfo) bool { return string(n.ID) == e.To }
+		isForRedis := e.Kind == trace.Exec || slices.ContainsFunc(events[0].Nodes, isTarget) // a query has a Cmd too
+		if len(e.Cmd) == 0 || !isForRedis || hasCredentials(e.Cmd) {
 			continue
 		}
 		texts[e.Reply] = true
@@ -110,10 +112,10 @@ func (r *redactor) addFragments(text string) {
 	}
 }
 
-// events returns a copy of a page in which the run quotes no removed text. It changes the events and not
-// their sentences, so that logging "acquired" does not hide that word in the narration.
+// events returns a copy of a page in which the run has no output and quotes no removed text. It changes the
+// events and not their sentences, so that a string "acquired" does not hide that word in the narration.
 func (r *redactor) events(page *tutor.Context) *tutor.Context {
-	if len(r.fragments) == 0 {
+	if len(programsOf(page.Run)) == 0 {
 		return page
 	}
 
@@ -131,36 +133,43 @@ func (r *redactor) events(page *tutor.Context) *tutor.Context {
 // event hides the fields of an event that a program can fill.
 func (r *redactor) event(e trace.Event) *trace.Event {
 	if note, isNote := e.Note(); isNote {
-		note.Call = r.output(note.Call)
-		note.Subject = r.output(note.Subject)
-		note.Instead = r.output(note.Instead)
+		if note.Kind == trace.NoteReplaced { // Call may be what the module threw
+			note.Call = summarize(note.Call)
+		}
+		note.Call = r.value(note.Call)
+		note.Subject = r.value(note.Subject)
+		note.Instead = r.value(note.Instead)
 		e.Detail = note.String()
-	} else if e.Detail != trace.DetailCallsWork {
-		e.Detail = r.output(e.Detail)
+	} else {
+		e.Detail = summarizeDetail(&e)
 	}
-	e.Key = r.output(e.Key)
-	e.Value = r.output(e.Value)
-	e.Reply = r.output(e.Reply)
-	e.Resource = r.output(e.Resource)
+	e.Key = r.value(e.Key)
+	e.Value = r.value(e.Value)
+	e.Reply = r.value(e.Reply)
+	e.Resource = r.value(e.Resource)
 
 	if len(e.Cmd) > 0 && hasCredentials(e.Cmd) {
 		e.Cmd = []string{e.Cmd[0], hidden}
 	}
+	e.Cmd = slices.Clone(e.Cmd)
+	for i, arg := range e.Cmd {
+		e.Cmd[i] = r.value(arg)
+	}
 	return &e
 }
 
-// output hides the removed texts in what a program has logged, thrown or stored.
-func (r *redactor) output(text string) string {
+// value hides the removed texts in what a program has returned, stored or passed to a call.
+func (r *redactor) value(text string) string {
 	return r.hide(text, func(int, int) bool { return false })
 }
 
-// message is like [redactor.output], for a message in which Lockstep's sentences surround such text.
+// message is like [redactor.value], for a message in which Lockstep's sentences surround such text.
 func (r *redactor) message(text string) string {
 	return r.hide(text, func(start, end int) bool { return r.isWording(text, start, end) })
 }
 
 // isWording reports whether Lockstep has written text[start:end], although the user's code has it too. The text
-// on one side must also agree, which tells "the lock is busy" from "Error: busy".
+// on one side must also agree, which tells "the lock is busy" from "It returns busy".
 func (r *redactor) isWording(text string, start, end int) bool {
 	if start >= contextSize && strings.Contains(r.wording, text[start-contextSize:end]) {
 		return true

@@ -21,10 +21,9 @@ func isRedisKeyword(text string) bool {
 
 // redactCode returns source without the strings and comments that public lacks, and the texts that it has
 // removed. Every line keeps its number. For example, redis.auth("hunter2") becomes redis.auth("***").
+// In source that does not compile, it can take a string for names.
 func redactCode(source, public string) (code string, removed []string) {
 	r := &codeRedaction{public: public}
-	source = r.removeUnreadableLines(source)
-
 	tokens := jsscan.Tokens(source)
 	end := 0
 	for i, t := range tokens {
@@ -74,38 +73,6 @@ func (r *codeRedaction) addLiteral(written string) {
 	}
 	r.removed = append(r.removed, written, value)
 	r.code.WriteString(hidden + strings.Repeat("\n", strings.Count(written, "\n")))
-}
-
-// removeUnreadableLines hides the lines of broken code in which a string could be taken for names, as
-// hunter2 is in login('ana, 'hunter2'). A missing backtick can have that effect on any later line.
-func (r *codeRedaction) removeUnreadableLines(source string) string {
-	lines := strings.Split(source, "\n")
-	hide := func(i int) {
-		r.removed = append(r.removed, lines[i])
-		lines[i] = hidden
-	}
-
-	line, offset := 0, 0
-	firstTemplate := len(lines)
-	inTemplate := false
-	for t := range jsscan.All(source) {
-		line += strings.Count(source[offset:t.Offset], "\n")
-		offset = t.Offset
-		if t.IsAny(`'`, `"`, "#") { // a quote without a partner, or a comment of another language
-			hide(line)
-		}
-		if t.Kind == jsscan.Template {
-			firstTemplate = min(firstTemplate, line)
-			inTemplate = t.Text == "`" || !strings.HasSuffix(t.Text, "`")
-		}
-	}
-
-	if inTemplate {
-		for i := firstTemplate; i < len(lines); i++ {
-			hide(i)
-		}
-	}
-	return strings.Join(lines, "\n")
 }
 
 // unescape returns the value of a literal's text. It knows the escapes that JavaScript shares with Go, and
