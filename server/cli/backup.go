@@ -5,9 +5,12 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"path/filepath"
+	"slices"
 	"strings"
 
 	"lockstep/server/storage/backup"
+	"lockstep/server/storage/sqlitestore"
 )
 
 type backupCommand struct {
@@ -30,7 +33,7 @@ func (c *backupCommand) Validate() error {
 func (*backupCommand) Help() string {
 	return fmt.Sprintf("FILE holds the database, the data folder's lessons, and those of every folder that --lessons has named, up to %d MiB of lessons. ", backup.MaxSize>>20) +
 		"From a named folder, it takes only the kinds of file that Lockstep loads, without _drafts or hidden files. " +
-		"If any of these cannot be copied, the rest is still saved, and the exit status is 1. To put FILE back, use lockstep restore. " +
+		"If any of these cannot be copied, or a named folder is gone or empty, the rest is still saved, and the exit status is 1. To put FILE back, use lockstep restore. " +
 		"This does not cover a server that runs with --redis: back up Redis instead."
 }
 
@@ -47,6 +50,10 @@ func (c *backupCommand) Run(env *environment) (err error) {
 		if _, err := os.Lstat(path); err == nil {
 			return usagef("%s already exists; choose a new file name", escape(path))
 		}
+	}
+
+	for _, path := range sqlitestore.UnfinishedBackups(filepath.Dir(c.File)) {
+		fmt.Fprintf(env.stderr, "lockstep: warning: %s is part of an unfinished backup. Delete it, unless that backup is still running\n", escape(path))
 	}
 
 	// Trap signals, so that an interrupt still removes the unfinished copy.
@@ -76,20 +83,26 @@ func (c *backupCommand) Run(env *environment) (err error) {
 	}
 	flushOutput(env.stdout) // before any warning
 
-	for _, talk := range locateScoredTalks(ctx, c.Data, folders, env.stderr) {
+	scored, checkErr := checkContents(ctx, c.Data, folders)
+	for _, talk := range scored {
 		if talk.folder == "" {
 			talk.warn(env.stderr, "is not in the backup, or does not load. If it is in another folder, start the server once with --lessons and that folder, and back up again")
 		}
 	}
-	if len(report.Omitted) > 0 {
-		return fmt.Errorf("the backup lacks:%s\n%s", listOmissions(report.Omitted), omissionAdvice)
-	}
-	return nil
+	return errors.Join(checkErr, c.omissionError(report.Omitted))
 }
 
-const omissionAdvice = "The database and everything else are saved, and can be restored. To include the rest, put it back, make it readable or move large files away, and back up again.\n" +
-	"If you have renamed or moved a folder, start the server once with --lessons and its new path, and back up again.\n" +
-	"If you no longer need a folder that is gone, start or restart the server, which then forgets it."
+// omissionError says what a backup lacks and what to do about it, or returns nil if it lacks nothing.
+func (c *backupCommand) omissionError(omitted []backup.Omission) error {
+	if len(omitted) == 0 {
+		return nil
+	}
+	advice := "The database and everything else are saved, and can be restored."
+	if slices.ContainsFunc(omitted, func(o backup.Omission) bool { return !o.IsMissingFolder() }) {
+		advice += " To include the rest, put it back, make it readable or move large files away, and back up again."
+	}
+	return fmt.Errorf("the backup lacks:%s\n%s%s", listOmissions(omitted), advice, adviseOnMissingFolders(c.Data, omitted))
+}
 
 func countOfFiles(n int) string {
 	if n == 1 {

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"database/sql"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -8,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/server/testing/releasetest"
 )
 
 const talkWithARound = "---\ntitle: Week 3\ntalk: {id: week-3}\n---\n" +
@@ -108,10 +112,11 @@ func TestTwoCoursesSurviveTwoRestores(t *testing.T) {
 	}
 }
 
-func TestAFolderThatIsGoneFailsBackupsUntilTheNextStart(t *testing.T) {
+func TestAFolderThatIsGoneFailsBackupsUntilItIsForgotten(t *testing.T) {
 	t.Parallel()
 	taught := teachOwnTalk(t)
 	mustSucceed(t, os.RemoveAll(taught.lessons))
+	serve(t, "--data", taught.data) // it keeps running
 	gone := taught.lessons + ": the folder is gone"
 
 	file, restored := filepath.Join(t.TempDir(), "monday.db"), t.TempDir()
@@ -119,11 +124,26 @@ func TestAFolderThatIsGoneFailsBackupsUntilTheNextStart(t *testing.T) {
 	wantFailure(t, exitFailed, gone, "restore", file, "--data", restored)
 	serve(t, "--data", restored).Expect(t, 200, taught.class.path("results.csv"), taught.class.cookie, "")
 
-	s := serve(t, "--data", taught.data)
-	s.Stop()
-	wantContains(t, s.Stderr.String(), "backups no longer include it", filepath.Base(filepath.Dir(taught.lessons)))
+	advice := "lockstep forget-folder --data " + shellQuote(taught.data) + " " + shellQuote(taught.lessons)
+	wantFailure(t, exitFailed, advice, "backup", "--data", taught.data, file+"2")
+	wantFailure(t, exitUsage, shellQuote(taught.lessons), "forget-folder", "--data", taught.data, "elsewhere")
+	mustRun(t, "forget-folder", "--data", taught.data, taught.lessons)
 	_, _, stderr := backUp(t, taught.data)
 	wantContains(t, stderr, "the talk week-3 has scores, but is not in the backup")
+}
+
+func TestAFolderIsBackedUpAfterAStartWithoutIt(t *testing.T) {
+	t.Parallel()
+	data, course := t.TempDir(), t.TempDir()
+	saveFile(t, course, "notes.md", "# Notes\n")
+	plugged, unplugged := filepath.Join(course, "lessons"), filepath.Join(course, "away")
+	serve(t, "--data", data, "--lessons", plugged).Stop()
+
+	mustSucceed(t, os.Rename(plugged, unplugged))
+	serve(t, "--data", data).Stop()
+	mustSucceed(t, os.Rename(unplugged, plugged))
+	_, stdout, _ := backUp(t, data)
+	wantContains(t, stdout, "1 file from "+plugged)
 }
 
 func TestTheAdviceForARenamedFolderGetsItBackedUp(t *testing.T) {
@@ -131,16 +151,36 @@ func TestTheAdviceForARenamedFolderGetsItBackedUp(t *testing.T) {
 	data, course := t.TempDir(), t.TempDir()
 	saveFile(t, course, "notes.md", "# Notes\n")
 	before, after := filepath.Join(course, "lessons"), filepath.Join(course, "autumn")
-	serve(t, "--data", data, "--lessons", before).Stop()
+	serve(t, "--data", data, "--lessons", course).Stop()
 	mustSucceed(t, os.Rename(before, after))
 
 	const advice = "start the server once with --lessons and its new path"
 	wantFailure(t, exitFailed, advice, "backup", "--data", data, filepath.Join(t.TempDir(), "monday.db"))
-	s := serve(t, "--data", data, "--lessons", after)
-	s.Stop()
-	wantContains(t, s.Stderr.String(), advice)
+	serve(t, "--data", data, "--lessons", after).Stop()
+	mustRun(t, "forget-folder", "--data", data, course)
 	_, stdout, _ := backUp(t, data)
 	wantContains(t, stdout, "1 file from "+after)
+}
+
+func TestAnUnreadableRecordFailsRestoresAndBackups(t *testing.T) {
+	t.Parallel()
+	withRooms, _ := releasetest.Data(t)
+	for record, tt := range map[string]struct{ data, damage string }{
+		"a learner's record": {teachOwnTalk(t).data, "UPDATE roster_row SET data = 'z' || substr(data, 2)"},
+		"a room":             {withRooms, "UPDATE room SET state = 'z' || substr(state, 2)"},
+	} {
+		t.Run(record, func(t *testing.T) {
+			damaged, _, _ := backUp(t, tt.data)
+			restored := t.TempDir()
+			db, err := sql.Open("sqlite", damaged)
+			mustSucceed(t, err)
+			_, err = db.Exec(tt.damage)
+			mustSucceed(t, errors.Join(err, db.Close()))
+
+			wantFailure(t, exitFailed, record+" cannot be read", "restore", damaged, "--data", restored)
+			wantFailure(t, exitFailed, record+" cannot be read", "backup", "--data", restored, damaged+"2")
+		})
+	}
 }
 
 func TestABackupNamesTheFilesThatItSkips(t *testing.T) {

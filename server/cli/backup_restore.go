@@ -19,9 +19,9 @@ type restoreCommand struct {
 
 // Help says what a restore changes.
 func (*restoreCommand) Help() string {
-	return "Stop the server that uses DIR first. The whole backup is checked before anything changes, and whatever it replaces is moved to DIR/replaced-TIME. " +
+	return "Stop the server that uses DIR first. The backup's structure and lessons are checked before anything changes, and whatever it replaces is moved to DIR/replaced-TIME. " +
 		"The lessons that the server last loaded become DIR/lessons, and any others go to DIR/other-lessons. " +
-		"If the backup is known to lack anything, the rest is still restored, and the exit status is 1."
+		"If the backup is known to lack anything, or has a room or a learner that cannot be read, the rest is still restored, and the exit status is 1."
 }
 
 // Run restores the backup.
@@ -47,17 +47,19 @@ func (c *restoreCommand) Run(env *environment) error {
 	flushOutput(env.stdout) // before any warning
 
 	own := dataFlag{Data: c.Data}.lessons()
-	for _, talk := range locateScoredTalks(ctx, c.Data, slices.Concat([]string{own}, restored.Others), env.stderr) {
+	scored, checkErr := checkContents(ctx, c.Data, slices.Concat([]string{own}, restored.Others))
+	for _, talk := range scored {
 		if talk.folder == "" {
 			talk.warn(env.stderr, "is not in the backup, or does not load. To see them, put its file in "+escape(own))
 		} else if talk.folder != own {
 			talk.warn(env.stderr, "is in another folder. To see them, start the server with --lessons "+shellQuote(talk.folder))
 		}
 	}
-	if len(restored.Omitted) > 0 {
-		return fmt.Errorf("the backup lacks:%s\nEverything else is restored, and the server can start", listOmissions(restored.Omitted))
+	if len(restored.Omitted) == 0 {
+		return checkErr
 	}
-	return nil
+	return errors.Join(checkErr, fmt.Errorf("the backup lacks:%s\nEverything else is restored, and the server can start.%s",
+		listOmissions(restored.Omitted), adviseOnMissingFolders(c.Data, restored.Omitted)))
 }
 
 // suggestDefaultFolders lists the commands after which a server, and the next backup, find the data without --data.

@@ -25,18 +25,27 @@ func (t scoredTalk) warn(stderr io.Writer, problem string) {
 	fmt.Fprintf(stderr, "lockstep: warning: the talk %s has scores, but %s\n", escape(t.id), problem)
 }
 
-// locateScoredTalks returns the scored talks of the database in dir, each with the first of the folders from
-// which a server would load it. It warns if it cannot tell.
-func locateScoredTalks(ctx context.Context, dir string, folders []string, stderr io.Writer) []scoredTalk {
+// checkContents reads the rooms and the learners of the database in dir, which has just been backed up or
+// restored. It returns the scored talks, each with the first of the folders from which a server would load it.
+func checkContents(ctx context.Context, dir string, folders []string) ([]scoredTalk, error) {
+	const damaged = "the backup is damaged, because %s cannot be read: %s. An earlier backup may have it"
+	if err := sqlitestore.CheckRooms(ctx, dir); err != nil {
+		return nil, fmt.Errorf(damaged, "a room", escape(err.Error()))
+	}
+	ids, err := scoredTalkIDs(ctx, dir)
+	if err != nil {
+		return nil, fmt.Errorf(damaged, "a learner's record", escape(err.Error()))
+	}
+	return locateTalks(ids, folders)
+}
+
+// locateTalks finds the folder of each talk that is not built in.
+func locateTalks(ids, folders []string) ([]scoredTalk, error) {
 	defer programWorkers.Close() // loading a lesson plays its programs
 
-	missing, err := scoredTalkIDs(ctx, dir)
-	if err == nil {
-		_, missing, err = splitTalks(dataFlag{}, missing) // the built-in talks need no folder
-	}
+	_, missing, err := splitTalks(dataFlag{}, ids)
 	if err != nil {
-		fmt.Fprintf(stderr, "lockstep: warning: cannot tell whether the backup has every talk that has scores: %s\n", escape(err.Error()))
-		return nil
+		return nil, fmt.Errorf("cannot tell whether the backup has every talk that has scores: %s", escape(err.Error()))
 	}
 
 	var list []scoredTalk
@@ -53,7 +62,7 @@ func locateScoredTalks(ctx context.Context, dir string, folders []string, stderr
 	for _, id := range missing {
 		list = append(list, scoredTalk{id: id})
 	}
-	return list
+	return list, nil
 }
 
 // scoredTalkIDs returns the IDs of the talks in which the members of any class have voted, in order.

@@ -16,6 +16,13 @@ func TestBackupKeepsEarlierLessons(t *testing.T) {
 	wantFailure(t, exitUsage, file+".lessons already exists", "backup", "--data", dir, file)
 }
 
+func TestBackupNamesWhatAKilledOneLeft(t *testing.T) {
+	dir, _ := releasetest.Data(t)
+	left := filepath.Join(t.TempDir(), ".lockstep-backup-123")
+	mustSucceed(t, os.WriteFile(left, nil, 0o600))
+	wantFailure(t, exitOK, left+" is part of an unfinished backup", "backup", "--data", dir, filepath.Join(filepath.Dir(left), "monday.db"))
+}
+
 func TestFailedBackupLeavesNoFile(t *testing.T) {
 	dir, _ := releasetest.Data(t)
 	mustSucceed(t, os.WriteFile(filepath.Join(dir, "lockstep.db"), []byte("not a database"), 0o600))

@@ -61,11 +61,12 @@ type commands struct {
 	Sandbox   sandboxCommand   `cmd:"" group:"Experiment:" help:"Serve a simulated cluster to real Redis clients."`
 	Live      liveCommand      `cmd:"" group:"Experiment:" help:"Run lock clients against your own Redis."`
 
-	New         newCommand         `cmd:"" group:"Write and host:" help:"Create a lesson, talk, exercise, scenario or check."`
-	Lint        lintCommand        `cmd:"" group:"Write and host:" help:"Check your lessons and scenarios for errors."`
-	Backup      backupCommand      `cmd:"" group:"Write and host:" help:"Back up a server's database and lessons, even while it runs."`
-	Restore     restoreCommand     `cmd:"" group:"Write and host:" help:"Put a backup into a data folder."`
-	CopyToRedis copyToRedisCommand `cmd:"" group:"Write and host:" help:"Copy a server's rooms, classes and progress to Redis."`
+	New          newCommand          `cmd:"" group:"Write and host:" help:"Create a lesson, talk, exercise, scenario or check."`
+	Lint         lintCommand         `cmd:"" group:"Write and host:" help:"Check your lessons and scenarios for errors."`
+	Backup       backupCommand       `cmd:"" group:"Write and host:" help:"Back up a server's database and lessons, even while it runs."`
+	Restore      restoreCommand      `cmd:"" group:"Write and host:" help:"Put a backup into a data folder."`
+	ForgetFolder forgetFolderCommand `cmd:"" group:"Write and host:" help:"Drop a folder of lessons from later backups."`
+	CopyToRedis  copyToRedisCommand  `cmd:"" group:"Write and host:" help:"Copy a server's rooms, classes and progress to Redis."`
 }
 
 // environment is the context and the output streams of a command.

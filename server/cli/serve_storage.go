@@ -14,7 +14,6 @@ import (
 	"lockstep/server/connections/redisconn"
 	"lockstep/server/course/progress"
 	"lockstep/server/runs/editions"
-	"lockstep/server/storage/backup"
 	"lockstep/server/storage/redisstore"
 	"lockstep/server/storage/sqlitestore"
 )
@@ -89,7 +88,7 @@ func (c *serveCommand) openStorage(ctx context.Context, options serveOptions, lo
 	}
 	secret, err := db.Secret()
 	if err == nil {
-		err = c.rememberLessons(db, log)
+		err = c.rememberLessons(db)
 	}
 	if err != nil {
 		db.Close()
@@ -108,22 +107,14 @@ func (c *serveCommand) openStorage(ctx context.Context, options serveOptions, lo
 
 // rememberLessons records which folder of lessons the server reads, for backup. No server loads a folder
 // because of that record.
-func (c *serveCommand) rememberLessons(db *sqlitestore.Store, log *slog.Logger) (err error) {
+func (c *serveCommand) rememberLessons(db *sqlitestore.Store) (err error) {
 	path := "" // the data folder's
 	if used := c.contentData(); used != c.dataFlag && isFolder(used.lessons()) {
 		if path, err = filepath.Abs(used.lessons()); err != nil {
 			return fmt.Errorf("--lessons: %w", err)
 		}
 	}
-
-	forgotten, err := db.RememberLessons(path, backup.IsGone)
-	if err != nil {
-		return err
-	}
-	for _, folder := range forgotten {
-		log.Warn("a folder that --lessons once named is gone, so backups no longer include it. If it has moved, start the server once with --lessons and its new path", "folder", folder)
-	}
-	return nil
+	return db.RememberLessons(path)
 }
 
 // openDatabase opens the SQLite database. It is in memory for the pages of --web, which have no data folder.

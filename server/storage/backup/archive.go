@@ -62,7 +62,7 @@ func (b *archive) listBeside(ctx context.Context) error {
 		if !exists(folder) {
 			continue
 		}
-		if IsGone(folder) {
+		if isGone(folder) {
 			return fmt.Errorf("%s belongs to the backup, but is not a folder. Copy it again", folder)
 		}
 		if err := list.add(ctx, &source{path: folder, place: places[i], whole: true}); err != nil {

@@ -60,8 +60,7 @@ func TestADataFoldersLessonsAreCopiedOnceIfTheyAreAlsoNamed(t *testing.T) {
 	db, err := sqlitestore.Open(dir)
 	must(t, err)
 	defer db.Close()
-	_, err = db.RememberLessons(filepath.Join(dir, "other-lessons", "b"), IsGone)
-	must(t, err)
+	must(t, db.RememberLessons(filepath.Join(dir, "other-lessons", "b")))
 
 	want := files{"lessons/b.pdf": "b", "other-lessons/" + filepath.Base(dir) + "/a.md": "a"}
 	wantLessons(t, restoreAnew(t, backUp(t, dir)), want)
@@ -78,6 +77,28 @@ func TestAnIncompleteBackupKeepsTheRestAndSaysSoWhenRestored(t *testing.T) {
 	restored := restoreAnew(t, backUp(t, dir, gone, huge), gone, huge)
 	wantLessons(t, restored, files{"lessons/a.md": "a"})
 	wantClasses(t, restored, "A")
+}
+
+func TestAFolderWithoutLessonsIsMissing(t *testing.T) {
+	for name, left := range map[string]files{
+		"an empty mount point":  {},
+		"only a hidden file":    {".DS_Store": ""},
+		"only files not loaded": {"week 1/handout.pdf": ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			course := left.writeTo(t, t.TempDir())
+			backUp(t, newData(t, "A", course), course)
+		})
+	}
+}
+
+func TestARestoredServerRemembersAMissingFolder(t *testing.T) {
+	course := t.TempDir()
+	restored := restoreAnew(t, backUp(t, newData(t, "A", course), course), course)
+	backUp(t, restored, course)
+
+	files{"a.md": "a"}.writeTo(t, course)
+	wantLessons(t, restoreAnew(t, backUp(t, restored)), files{"other-lessons/" + filepath.Base(course) + "/a.md": "a"})
 }
 
 func TestAFileThatCannotBeReadIsOmitted(t *testing.T) {

@@ -76,8 +76,7 @@ func newData(t *testing.T, class string, named ...string) string {
 
 	must(t, addClass(t, db, class))
 	for _, folder := range named {
-		_, err := db.RememberLessons(folder, IsGone)
-		must(t, err)
+		must(t, db.RememberLessons(folder))
 	}
 	return dir
 }

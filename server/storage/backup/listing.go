@@ -32,9 +32,14 @@ func (l *listing) omit(path string, err error) {
 	l.omitted = append(l.omitted, sqlitestore.OmissionOf(path, err))
 }
 
-// add lists a source. It fails only if ctx ends.
+// add lists a source. It fails only if ctx ends. A remembered folder with nothing to copy is an omission,
+// because the mount point of an unplugged drive looks like that.
 func (l *listing) add(ctx context.Context, s *source) error {
+	before := len(l.files) + len(l.omitted)
 	l.addPath(ctx, s, ".", nil)
+	if s.rememberedAs != "" && len(l.files)+len(l.omitted) == before {
+		l.omitted = append(l.omitted, sqlitestore.MissingFolder(s.rememberedAs, "empty, or has no file that Lockstep loads"))
+	}
 	return ctx.Err()
 }
 

@@ -20,6 +20,8 @@ type source struct {
 	path  string
 	place string // in a restored data folder, with slashes
 
+	rememberedAs string // its path in the database's record; empty if --lessons has not named it
+
 	// whole is set for the data folder's own lessons. A folder that --lessons has named may be a whole
 	// project, so only the kinds of file that Lockstep loads are copied from it.
 	whole bool
@@ -27,8 +29,8 @@ type source struct {
 	skipped []string // the author's other files and folders, by their names in the source
 }
 
-// IsGone reports whether a folder that --lessons has named is known not to exist any more.
-func IsGone(folder string) bool {
+// isGone reports whether a folder is known not to exist any more.
+func isGone(folder string) bool {
 	info, err := os.Stat(folder)
 	if err != nil {
 		return errors.Is(err, fs.ErrNotExist) || errno.Is(err, syscall.ENOTDIR)
@@ -36,7 +38,18 @@ func IsGone(folder string) bool {
 	return !info.IsDir()
 }
 
-// findSources returns the folders of lessons of a data folder, each once, and omits those that are gone.
+// whyMissing returns the state of a remembered folder that cannot be listed, or "".
+func whyMissing(folder string) (state string) {
+	if isGone(folder) {
+		return "gone"
+	}
+	if _, err := os.ReadDir(folder); err != nil {
+		return "unreadable (" + sqlitestore.OmissionOf(folder, err).Reason + ")"
+	}
+	return ""
+}
+
+// findSources returns the folders of lessons of a data folder, each once, and omits those that cannot be listed.
 func (l *listing) findSources(dir string, remembered sqlitestore.LessonsFolders) []*source {
 	var sources []*source
 	own := filepath.Join(dir, lessonsFolder)
@@ -55,10 +68,12 @@ func (l *listing) findSources(dir string, remembered sqlitestore.LessonsFolders)
 	}
 
 	for _, folder := range remembered.All {
-		if IsGone(folder) {
-			l.omitted = append(l.omitted, Omission{Path: folder, Reason: "the folder is gone"})
-		} else if find(sources, folder) == nil {
-			sources = append(sources, &source{path: folder})
+		if state := whyMissing(folder); state != "" {
+			l.omitted = append(l.omitted, sqlitestore.MissingFolder(folder, state))
+		} else if same := find(sources, folder); same != nil {
+			same.rememberedAs = folder
+		} else {
+			sources = append(sources, &source{path: folder, rememberedAs: folder})
 		}
 	}
 

@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 )
 
 // A backup is a copy of the database, in whatever schema that has, with up to three more tables. A file is
@@ -35,6 +36,15 @@ type File struct {
 
 // An Omission is a file or a folder that a backup should have, and lacks.
 type Omission struct{ Path, Reason string }
+
+// missingFolderPrefix starts the reason for omitting a whole remembered folder. Backups store it.
+const missingFolderPrefix = "the folder is "
+
+// MissingFolder describes a remembered folder of which nothing could be copied, in a state such as "gone".
+func MissingFolder(path, state string) Omission { return Omission{path, missingFolderPrefix + state} }
+
+// IsMissingFolder reports whether o comes from [MissingFolder].
+func (o Omission) IsMissingFolder() bool { return strings.HasPrefix(o.Reason, missingFolderPrefix) }
 
 // OmissionOf describes a path that could not be read.
 func OmissionOf(path string, err error) Omission {
@@ -72,9 +82,21 @@ func Backup(ctx context.Context, dir, file string, files []File, omitted []Omiss
 	return omitted, nil
 }
 
+// tempPrefix starts the name of a backup that is not finished.
+const tempPrefix = ".lockstep-backup-"
+
+// UnfinishedBackups returns the files in a folder that a backup is writing, or was writing when it was killed.
+func UnfinishedBackups(folder string) (paths []string) {
+	names, _ := fs.Glob(os.DirFS(folder), tempPrefix+"*") // fails only for a bad pattern
+	for _, name := range names {
+		paths = append(paths, filepath.Join(folder, name))
+	}
+	return paths
+}
+
 // createAtomically has fill write an empty temporary file, and then gives it its name.
 func createAtomically(file string, fill func(temp string) error) error {
-	temp, err := os.CreateTemp(filepath.Dir(file), ".lockstep-backup-*")
+	temp, err := os.CreateTemp(filepath.Dir(file), tempPrefix+"*")
 	if err != nil {
 		return err
 	}

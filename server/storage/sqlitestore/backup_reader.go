@@ -145,7 +145,7 @@ func (b *BackupReader) CopyFile(ctx context.Context, name string, w io.Writer) e
 }
 
 // WriteDatabase writes the backup's database into dir, without its files and in its own schema. Unless
-// keepFolders is set, that database remembers no folder of lessons.
+// keepFolders is set, that database remembers only the folders of lessons that the backup lacks.
 func (b *BackupReader) WriteDatabase(ctx context.Context, dir string, keepFolders bool) error {
 	return createAtomically(filepath.Join(dir, fileName), func(temp string) error {
 		if _, err := b.db.ExecContext(ctx, "VACUUM INTO ?", fileURI(temp)); err != nil {
@@ -161,6 +161,9 @@ func (b *BackupReader) WriteDatabase(ctx context.Context, dir string, keepFolder
 			if err := forgetLessonsFolders(ctx, db); err != nil {
 				return err
 			}
+		}
+		if err := rememberMissingFolders(ctx, db, b.Omitted); err != nil {
+			return err
 		}
 		strip := fmt.Sprintf("%s; PRAGMA application_id = %d; VACUUM", dropBackupTables, applicationID)
 		if _, err := db.ExecContext(ctx, strip); err != nil {

@@ -30,6 +30,24 @@ func EachLearner(ctx context.Context, dir string, visit func(data []byte) error)
 	return nil
 }
 
+// CheckRooms returns an error if the state of a room in dir cannot be read. A server may be running.
+func CheckRooms(ctx context.Context, dir string) error {
+	db, err := openBesideServer(ctx, dir)
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+
+	return readTable(ctx, db, "room", "SELECT state FROM room", func(rows *sql.Rows) error {
+		var state []byte
+		if err := rows.Scan(&state); err != nil {
+			return err
+		}
+		_, err := decodeState(state)
+		return err
+	})
+}
+
 // readTable calls scan for each row of a query. The database may not have been migrated, so a missing
 // table counts as an empty one.
 func readTable(ctx context.Context, db *sql.DB, table, query string, scan func(*sql.Rows) error) error {

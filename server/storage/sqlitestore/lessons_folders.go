@@ -20,29 +20,20 @@ const createNamedFolder = `CREATE TABLE IF NOT EXISTS named_folder (path TEXT PR
 	INSERT OR IGNORE INTO named_folder SELECT path FROM lessons_folder`
 
 // RememberLessons records a starting server's folder of lessons, which is "" if it reads its data folder's.
-// It keeps the earlier folders, whose talks the classes may still need, and returns those that it has
-// forgotten because they are gone.
-func (s *Store) RememberLessons(path string, isGone func(path string) bool) (forgotten []string, err error) {
+// It keeps the earlier folders, whose talks the classes may still need.
+func (s *Store) RememberLessons(path string) error {
 	folders, err := readLessonsFolders(context.Background(), s.db)
 	if err != nil {
-		return nil, explain(s.path, err)
+		return explain(s.path, err)
 	}
 	if path == "" && len(folders.All) == 0 {
-		return nil, nil
+		return nil
 	}
-	forgotten = slices.DeleteFunc(folders.All, func(folder string) bool { return !isGone(folder) })
 
-	return forgotten, s.transactOrRetry(func(tx *sql.Tx) error {
+	return s.transactOrRetry(func(tx *sql.Tx) error {
 		if _, err := tx.Exec(createNamedFolder); err != nil {
 			return err
 		}
-		for _, folder := range forgotten {
-			const forget = "DELETE FROM named_folder WHERE path = ?1; DELETE FROM lessons_folder WHERE path = ?1"
-			if _, err := tx.Exec(forget, folder); err != nil {
-				return err
-			}
-		}
-
 		if path == "" {
 			_, err := tx.Exec("UPDATE lessons_folder SET in_use = 0")
 			return err
@@ -50,6 +41,22 @@ func (s *Store) RememberLessons(path string, isGone func(path string) bool) (for
 		_, err := tx.Exec("REPLACE INTO lessons_folder VALUES (1, ?1, 1); REPLACE INTO named_folder VALUES (?1)", path)
 		return err
 	})
+}
+
+// ForgetLessons removes a folder from the record in dir, which must have it. A server may be running.
+func ForgetLessons(ctx context.Context, dir, folder string) error {
+	db, err := openBesideServer(ctx, dir)
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+
+	const forget = "BEGIN IMMEDIATE; " + createNamedFolder + `;
+		DELETE FROM named_folder WHERE path = ?1; DELETE FROM lessons_folder WHERE path = ?1; COMMIT`
+	if _, err := db.ExecContext(ctx, forget, folder); err != nil {
+		return explain(filepath.Join(dir, fileName), err)
+	}
+	return nil
 }
 
 // RememberedLessons returns what [Store.RememberLessons] has recorded in dir. A server may be running.
@@ -100,4 +107,18 @@ func forgetLessonsFolders(ctx context.Context, db *sql.DB) error {
 	}
 	_, err = db.ExecContext(ctx, "DELETE FROM lessons_folder; DROP TABLE IF EXISTS named_folder")
 	return err
+}
+
+// rememberMissingFolders adds the folders that a backup lacks to the record in a copy of its database, so that
+// the backups of a restored server still ask for them.
+func rememberMissingFolders(ctx context.Context, db *sql.DB, omitted []Omission) error {
+	for _, o := range omitted {
+		if !o.IsMissingFolder() {
+			continue
+		}
+		if _, err := db.ExecContext(ctx, createNamedFolder+"; REPLACE INTO named_folder VALUES (?)", o.Path); err != nil {
+			return err
+		}
+	}
+	return nil
 }

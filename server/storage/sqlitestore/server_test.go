@@ -34,9 +34,9 @@ func TestMigrationFromSchema5(t *testing.T) {
 
 	store := open(t, dir)
 	for _, step := range []struct {
-		path string
-		gone string
-		want LessonsFolders
+		path   string
+		forget string
+		want   LessonsFolders
 	}{
 		{"", "", LessonsFolders{}},
 		{"/course", "", LessonsFolders{[]string{"/course"}, "/course"}},
@@ -44,8 +44,13 @@ func TestMigrationFromSchema5(t *testing.T) {
 		{"/other", "", LessonsFolders{[]string{"/course", "/other"}, "/other"}},
 		{"", "/other", LessonsFolders{[]string{"/course"}, ""}},
 	} {
-		if _, err := store.RememberLessons(step.path, func(path string) bool { return path == step.gone }); err != nil {
+		if err := store.RememberLessons(step.path); err != nil {
 			t.Fatal(err)
+		}
+		if step.forget != "" {
+			if err := ForgetLessons(t.Context(), dir, step.forget); err != nil {
+				t.Fatal(err)
+			}
 		}
 		wantRemembered(t, dir, step.want)
 	}
@@ -57,7 +62,7 @@ func TestTheFolderOfAnEarlierReleaseIsStillRemembered(t *testing.T) {
 	if _, err := store.db.Exec("INSERT INTO lessons_folder VALUES (1, '/earlier', 1)"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := store.RememberLessons("/later", func(string) bool { return false }); err != nil {
+	if err := store.RememberLessons("/later"); err != nil {
 		t.Fatal(err)
 	}
 	wantRemembered(t, dir, LessonsFolders{[]string{"/earlier", "/later"}, "/later"})
