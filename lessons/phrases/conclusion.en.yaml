@@ -1,8 +1,8 @@
 # The conclusion of the playground's panel.
 
+conclusion.breaks: "{n} faults still break this lock."
+conclusion.breaks.one: "1 fault still breaks this lock."
 conclusion.keep: "This TTL fits the work."
-conclusion.keep.pause-and-crash: "The holder loses the lock if it pauses for about {pause}. If it crashes, others wait up to {wait}."
-conclusion.keep.pause: "The holder loses the lock if it pauses for about {pause}."
 conclusion.keep.crash: "If the holder crashes, others wait up to {wait}."
 conclusion.keep.watchdog: "A watchdog would shorten that wait."
 conclusion.keep.timeout: "Give the work a timeout below {ttl}."
@@ -39,6 +39,7 @@ conclusion.unchecked: "The faults were not simulated."
 conclusion.unchecked.rows: "Not checked: {rows}."
 conclusion.unchecked.row: "“{title}”"
 conclusion.try: "Try {offer}"
+conclusion.try.fencing: "Try fencing"
 conclusion.try.watchdog: "Try a watchdog"
 conclusion.try.renewal: "Try every {renewal}"
 conclusion.try.quorum: "Try quorum {majority}"

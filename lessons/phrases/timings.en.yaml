@@ -6,7 +6,7 @@ timings.custom: "These are your own timings."
 timings.released: "This is an older link. The results assume these timings, but the animation uses different ones."
 timings.use.real: "Use real timings"
 timings.use.slowed: "Back to teaching timings"
-timings.switched: "The shop also switched to real timings: {changes}."
+timings.switched: "To test your lock, real timings replaced the teaching ones: {changes}."
 timings.change: "{label} {from} → {to}"
 timings.note.real: "Replication is not slowed here, so it is too fast to interrupt by hand."
 

@@ -4,7 +4,7 @@ timings.custom: "当前是你自己设定的时序。"
 timings.released: "这是旧链接：各项结果按上述时序计算，与画面的时序不同。"
 timings.use.real: "改用真实时序"
 timings.use.slowed: "回到教学时序"
-timings.switched: "商店同时改用了真实时序：{changes}。"
+timings.switched: "为了测试你的锁，教学时序已改为真实时序：{changes}。"
 timings.change: "{label} {from} → {to}"
 timings.note.real: "这里没有放慢主从复制，手动操作来不及打断它。"
 

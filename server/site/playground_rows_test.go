@@ -100,7 +100,7 @@ func TestTheReplyHasAConclusionThatCanBeEntered(t *testing.T) {
 	if c := short.Conclusion; c == nil || c.Kind != "longer" || c.Enter != "ttl=15s" || c.Button != "Try 15\u00a0s" {
 		t.Fatalf("got %+v", c)
 	}
-	if c := conclude("run=" + short.Run + "&" + short.Conclusion.Enter).Conclusion; c == nil || c.Kind != "keep" || c.Enter != "" {
+	if c := conclude("run=" + short.Run + "&" + short.Conclusion.Enter).Conclusion; c == nil || c.Kind != "breaks" || c.Enter != "fencing=on" {
 		t.Errorf("after the button: got %+v", c)
 	}
 	for _, query := range []string{"setup=single&only=fields", "scenario=first-lock"} {

@@ -140,7 +140,7 @@ func TestPanelConcludesAndUndoTakesItBack(t *testing.T) {
 	g := waitStage(open(t, serve(t).address+"en/play?setup=single&ttl=60s&work=10min", laptopScreen))
 	g.waitOnScreen(".lock-conclusion[data-kind=watchdog][aria-busy=false] a[href$='/cheat-sheet#checklist']")
 	g.enterOn(".lock-conclusion button")
-	g.waitOnScreen(".lock-conclusion[data-kind=keep][aria-busy=false]:focus a[href$='#decide']")
+	g.waitOnScreen(".lock-conclusion[data-kind=breaks][aria-busy=false]:focus a[href$='#decide']")
 	g.waitOnScreen(".lock-conclusion a[href$='/cheat-sheet#checklist']")
 	g.waitReadable("setup=single&ttl=30s&work=600s&watchdog=on")
 	g.waitInViewport(lockRow("split"))
@@ -150,12 +150,21 @@ func TestPanelConcludesAndUndoTakesItBack(t *testing.T) {
 	g.waitOnScreen(".lock-conclusion[data-kind=watchdog][aria-busy=false]")
 }
 
+func TestPanelCountsWhatBreaksAndTurnsOnFencing(t *testing.T) {
+	t.Parallel()
+	g := waitStage(open(t, serve(t).address+"en/play?setup=sentinel&ttl=30s&work=8s", laptopScreen))
+	g.waitForText(".lock-conclusion[aria-busy=false] > b", "4 faults still break")
+	g.enterOn(".lock-conclusion button")
+	g.waitOnScreen(".lock-conclusion[data-kind=keep][aria-busy=false]:focus")
+	g.wait(`location.search.includes("fencing=on") && !document.querySelector(".lock-row[data-state=breaks]")`)
+}
+
 func TestPanelsButtonKeepsTheSlowedShop(t *testing.T) {
 	t.Parallel()
 	g := waitStage(open(t, serve(t).address+"en/play?setup=sentinel&ttl=5s&timings=slowed", laptopScreen))
 	g.waitOnScreen(".lock-conclusion[data-kind=longer][aria-busy=false]")
 	g.enterOn(".lock-conclusion button")
-	g.waitOnScreen(".lock-conclusion[data-kind=keep][aria-busy=false]")
+	g.waitOnScreen(".lock-conclusion[data-kind=breaks][aria-busy=false]")
 	g.wait(`location.search.includes("ttl=15s") && location.search.includes("timings=slowed")`)
 	g.waitForText(lockRow("down"), "Breaks")
 }

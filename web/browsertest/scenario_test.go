@@ -115,5 +115,5 @@ func TestPlaygroundShowsAResultOnceItIsAskedFor(t *testing.T) {
 
 	g.enterField("ttl", "30")
 	g.wait(shownResults + " === 6")
-	g.waitOnScreen(".lock-conclusion[data-kind=keep][aria-busy=false]")
+	g.waitOnScreen(".lock-conclusion[data-kind=breaks][aria-busy=false]")
 }

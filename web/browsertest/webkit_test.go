@@ -114,6 +114,6 @@ func (w *webKit) followConclusion(address string) {
 	w.open(address + "en/play?setup=single&ttl=5s&work=4s")
 	w.waitForText(".lock-conclusion[aria-busy=false]", "The TTL is too short.")
 	w.click(".lock-conclusion > button")
-	w.waitForText(".lock-conclusion[aria-busy=false]", "This TTL fits the work.")
+	w.waitForText(".lock-conclusion[aria-busy=false]", "faults still break this lock.")
 	w.waitForPaint(".lock-conclusion > b")
 }

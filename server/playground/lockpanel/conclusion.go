@@ -16,6 +16,7 @@ type Advice string
 // The kinds of advice.
 const (
 	Keep        Advice = "keep"
+	StillBreaks Advice = "breaks" // the TTL fits, but some faults damage the data
 	Longer      Advice = "longer"
 	Shorter     Advice = "shorter"
 	AddWatchdog Advice = "watchdog"
@@ -36,11 +37,14 @@ const (
 	maxWorksPerTTL  = 10 // a TTL is too long only beyond this many times the work
 )
 
-// A Conclusion says whether the quorum and the TTL are right, in no particular language.
+// A Conclusion says whether the quorum and the TTL are right, and then what still breaks, in no particular language.
 type Conclusion struct {
 	Advice  Advice
 	TTL     trace.Duration // the one to try; 0 if the lock's own will do
 	Renewal trace.Duration // the interval to try with it; 0 if the lock's own will do
+
+	Broken  int  // for StillBreaks, the number of rows in which the lock breaks
+	Fencing bool // for StillBreaks: fencing is the remedy of at least one of them
 }
 
 // Follow returns the fields that follow a conclusion's advice, and change nothing else.
@@ -57,6 +61,9 @@ func (s *Setup) Follow(c *Conclusion) url.Values {
 	}
 	if c.Advice == AddWatchdog {
 		fields.Set("watchdog", "on")
+	}
+	if c.Fencing {
+		fields.Set("fencing", "on")
 	}
 	if c.Advice == RaiseQuorum {
 		fields.Set("quorum", strconv.Itoa(s.majority()))
@@ -91,7 +98,7 @@ func (s *Setup) Conclude(rows []Row) *Conclusion {
 	case ttl > max(longTTL, maxWorksPerTTL*work):
 		return &Conclusion{Advice: Shorter, TTL: roundOffer(max(worksPerOffer*work, longTTL))}
 	}
-	return keepUnlessRefuted(rows)
+	return concludeFitting(rows)
 }
 
 // HasShopsTimes reports whether the TTL and the work are still the shop's own. They are close together, so
@@ -116,7 +123,7 @@ func (s *Setup) concludeRenewed(rows []Row) *Conclusion {
 	case s.margin() < minMargin: // the interval is the problem
 		return nil
 	}
-	return keepUnlessRefuted(rows)
+	return concludeFitting(rows)
 }
 
 // offerRenewedTTL offers a TTL, with a new renewal interval if the typed one would be too long for it.
@@ -130,15 +137,25 @@ func (s *Setup) offerRenewedTTL(advice Advice, ttl trace.Duration) *Conclusion {
 	return c
 }
 
-// keepUnlessRefuted returns nil if the lock fails without a fault, or expires during a failover.
-func keepUnlessRefuted(rows []Row) *Conclusion {
+// concludeFitting counts what still breaks a lock whose TTL the rule accepts. It returns nil if the lock fails
+// without a fault, or expires during a failover.
+func concludeFitting(rows []Row) *Conclusion {
 	refutes := func(r Row) bool {
 		return r.Reason == reasonUnrenewed || (r.Fault == NoFault && r.State != Unchecked)
 	}
 	if slices.ContainsFunc(rows, refutes) {
 		return nil
 	}
-	return &Conclusion{Advice: Keep}
+
+	c := &Conclusion{Advice: Keep}
+	for _, r := range rows {
+		if r.State == Breaks {
+			c.Advice = StillBreaks
+			c.Broken++
+			c.Fencing = c.Fencing || slices.Contains(r.Remedies, "fencing")
+		}
+	}
+	return c
 }
 
 func nobodyAcquires(r Row) bool {

@@ -19,6 +19,8 @@ var faultNumbers = map[Fault]*regexp.Regexp{
 	Dead:  regexp.MustCompile(`(?:crash blocks others for|crashes, others wait up to) ([\d.]+\x{a0}\w+)`),
 }
 
+func fits(c *Conclusion) bool { return c.Advice == Keep || c.Advice == StillBreaks }
+
 // conclude returns a lock's conclusion, and counts the numbers in it that it has compared with the rows.
 func (f *fixture) conclude(typed string, s *Setup, compared map[Fault]int) *Conclusion {
 	say, rows := coursetest.Phrases(f, "en"), f.rows(s)
@@ -27,6 +29,10 @@ func (f *fixture) conclude(typed string, s *Setup, compared map[Fault]int) *Conc
 		f.Fatalf("%s: no conclusion for %v", typed, s.Run.Params)
 	}
 	said := s.DescribeConclusion(say, c, rows)
+	red := len(slices.DeleteFunc(slices.Clone(rows), func(r Row) bool { return r.State != Breaks }))
+	if fits(c) && (red > 0) != strings.HasPrefix(said.Title, fmt.Sprint(red, " fault")) {
+		f.Errorf("%s: %q stands above %d red rows", typed, said.Title, red)
+	}
 	for fault, pattern := range faultNumbers {
 		match := pattern.FindStringSubmatch(said.Title + said.Text)
 		if match == nil {
@@ -59,10 +65,22 @@ func TestOnePressLeadsToALockThatFitsAndSells(t *testing.T) {
 			s := f.setup(typed)
 			c := f.conclude(typed, s, compared)
 			advised[c.Advice]++
-			if c.Advice != Keep {
+			if !fits(c) {
 				s = f.press(s, c)
-				if after := f.conclude(typed, s, compared); after.Advice != Keep {
+				after := f.conclude(typed, s, compared)
+				if !fits(after) {
 					t.Errorf("%s: %+v leads to %+v", typed, c, after)
+				}
+				c = after
+			}
+
+			if c.Fencing != (c.Broken > 0 && !s.fenced()) {
+				t.Errorf("%s: got %+v, want an offer of fencing for exactly the broken locks without it", typed, c)
+			}
+			if c.Fencing {
+				s = f.press(s, c)
+				if after := f.conclude(typed, s, compared); !fits(after) || after.Broken >= c.Broken {
+					t.Errorf("%s: %+v leads to %+v, want fewer broken rows", typed, c, after)
 				}
 			}
 			if !f.keepsSelling(s) {

@@ -112,12 +112,12 @@ func TestTheButtonChangesOnlyWhatItNames(t *testing.T) {
 func TestTheWordsOfTheConclusion(t *testing.T) {
 	f, say := newFixture(t), coursetest.Phrases(t, "en")
 	const premise = "This assumes correct lock code: see the checklist."
-	const harm = " | If running the job twice would do harm, also protect the write."
+	const harm = " | Try fencing | If running the job twice would do harm, also protect the write."
 	for typed, want := range map[string]string{
-		"setup=single ttl=30 work=2":             "This TTL fits the work. | The holder loses the lock if it pauses for about 28 s. If it crashes, others wait up to 30 s. Give the work a timeout below 30 s." + harm,
-		"setup=single ttl=30 work=2 fencing=on":  "This TTL fits the work. | If the holder crashes, others wait up to 30 s. Give the work a timeout below 30 s. | Fencing rejects a late write, but cannot stop a repeated payment or email.",
-		"setup=single ttl=30min work=10min":      "This TTL fits the work. | The holder loses the lock if it pauses for about 20 min. If it crashes, others wait up to 30 min. A watchdog would shorten that wait. Give the work a timeout below 30 min." + harm,
-		"setup=single ttl=30 work=1m renewal=10": "This TTL fits the work. | The lock is lost if the holder pauses or blocks its event loop for about 20 s. Retry a failed renewal, and stop if the lock is lost. Limit how long a job can keep renewing." + harm,
+		"setup=single ttl=30 work=2":             "4 faults still break this lock. | This TTL fits the work. If the holder crashes, others wait up to 30 s. Give the work a timeout below 30 s." + harm,
+		"setup=single ttl=30 work=2 fencing=on":  "This TTL fits the work. | If the holder crashes, others wait up to 30 s. Give the work a timeout below 30 s. |  | Fencing rejects a late write, but cannot stop a repeated payment or email.",
+		"setup=single ttl=30min work=10min":      "4 faults still break this lock. | This TTL fits the work. If the holder crashes, others wait up to 30 min. A watchdog would shorten that wait. Give the work a timeout below 30 min." + harm,
+		"setup=single ttl=30 work=1m renewal=10": "3 faults still break this lock. | This TTL fits the work. The lock is lost if the holder pauses or blocks its event loop for about 20 s. Retry a failed renewal, and stop if the lock is lost. Limit how long a job can keep renewing." + harm,
 		"setup=single ttl=5 work=4":              "The TTL is too short. | It leaves a margin of only 1 s. If your job has a timeout, a TTL just above it is enough. | Try 15 s",
 		"setup=single ttl=5min work=5min":        "The TTL is too short. | It leaves no margin. If your job has a timeout, a TTL just above it is enough. | Try 15 min",
 		"setup=single ttl=2 work=3 fencing=on":   "The TTL is too short. | The lock expires before the work ends. If your job has a timeout, a TTL just above it is enough. | Try 10 s",
@@ -137,7 +137,10 @@ func TestTheWordsOfTheConclusion(t *testing.T) {
 		rows := f.rows(s)
 		if c := s.Conclude(rows); c != nil {
 			said := s.DescribeConclusion(say, c, rows)
-			got = said.Title + " | " + said.Text + " | " + said.Button + said.Closing
+			got = said.Title + " | " + said.Text + " | " + said.Button
+			if said.Closing != "" {
+				got += " | " + said.Closing
+			}
 			if said.Premise != premise {
 				t.Errorf("%s: the premise is %q", typed, said.Premise)
 			}
@@ -154,5 +157,26 @@ func TestTheConclusionNamesTheRowsThatWereTooLong(t *testing.T) {
 	got := s.DescribeConclusion(coursetest.Phrases(t, "en"), s.Conclude(rows), rows).Text
 	if !strings.HasSuffix(got, ". Not checked: “The holder pauses”, “The work is slow”.") {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestFencingIsOfferedOnlyIfARowHasRunIt(t *testing.T) {
+	s, say := newFixture(t).setup("setup=single ttl=30 work=2"), coursetest.Phrases(t, "en")
+	for name, tt := range map[string]struct {
+		rows          []Row
+		title, button string
+	}{
+		"no red row":     {[]Row{{Fault: Down, State: Conditional, Remedies: []string{"fencing"}}}, "This TTL fits the work.", ""},
+		"no remedy":      {[]Row{{Fault: Pause, State: Breaks}}, "1 fault still breaks this lock.", ""},
+		"another remedy": {[]Row{{Fault: Crash, State: Breaks, Remedies: []string{"fsync"}}}, "1 fault still breaks this lock.", ""},
+		"one of two": {
+			[]Row{{Fault: Pause, State: Breaks, Remedies: []string{"fencing"}}, {Fault: Crash, State: Breaks}},
+			"2 faults still break this lock.", "Try fencing",
+		},
+	} {
+		said := s.DescribeConclusion(say, s.Conclude(tt.rows), tt.rows)
+		if got, want := said.Title+said.Button, tt.title+tt.button; got != want {
+			t.Errorf("%s: got %q, want %q", name, got, want)
+		}
 	}
 }

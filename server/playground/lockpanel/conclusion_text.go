@@ -39,7 +39,7 @@ func (s *Setup) DescribeConclusion(say phrase.Catalog, c *Conclusion, rows []Row
 
 	var keys []string // of the sentences of the text
 	switch c.Advice {
-	case Keep:
+	case Keep, StillBreaks:
 		keys = s.keepKeys(pause > 0, wait > 0)
 		closing := "conclusion.closing"
 		if s.checksTokens() {
@@ -66,6 +66,15 @@ func (s *Setup) DescribeConclusion(say phrase.Catalog, c *Conclusion, rows []Row
 			t.Title = sentence("shorter.unmeasured")
 		}
 	}
+	if c.Advice == StillBreaks {
+		keys = append([]string{"keep"}, keys...)
+	}
+	if c.Broken == 1 {
+		t.Title = sentence("breaks.one")
+	}
+	if c.Fencing {
+		t.Button = sentence("try.fencing")
+	}
 	if c.Renewal > 0 && c.TTL > 0 {
 		keys = append(keys, "offer-renewal")
 	}
@@ -90,6 +99,7 @@ func (s *Setup) conclusionArgs(say phrase.Catalog, c *Conclusion, pause, wait tr
 		"margin", about(say, s.margin()),
 		"pause", about(say, pause),
 		"wait", about(say, wait),
+		"n", strconv.Itoa(c.Broken),
 		"quorum", strconv.Itoa(client.Lock.Quorum),
 		"nodes", strconv.Itoa(len(client.Lock.Nodes)),
 		"majority", strconv.Itoa(s.majority()),
@@ -124,12 +134,7 @@ func (s *Setup) keepKeys(hasPause, hasCrash bool) (keys []string) {
 		}
 		return append(keys, "keep.renewals")
 	}
-	switch {
-	case hasPause && hasCrash:
-		keys = append(keys, "keep.pause-and-crash")
-	case hasPause:
-		keys = append(keys, "keep.pause")
-	case hasCrash:
+	if hasCrash {
 		keys = append(keys, "keep.crash")
 	}
 	if hasCrash && s.first().Job.Takes >= longWork {

@@ -10,7 +10,7 @@ import (
 
 func TestTheNoticeNamesWhatTheSwitchOfTimingsChanged(t *testing.T) {
 	const (
-		opening  = "The shop also switched to real timings: "
+		opening  = "To test your lock, real timings replaced the teaching ones: "
 		replicas = "Replicas 1 → 2, "
 		rest     = "Replication lag 2.5 s → 10 ms, Failover after 500 ms → 30 s."
 	)

@@ -1,4 +1,4 @@
-// Draws the conclusion above the rows: whether the TTL fits, and the button that tries another.
+// Draws the conclusion above the rows: whether the TTL fits or what still breaks, and its button.
 import { create, setText } from "../../lib/dom.js";
 import { state } from "./state.js";
 import { panel, part } from "./view.js";

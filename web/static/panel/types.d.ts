@@ -24,7 +24,7 @@ export interface Row {
 }
 
 export interface Conclusion {
-  kind: "keep" | "longer" | "shorter" | "watchdog" | "renewal" | "quorum" | "prompt";
+  kind: "keep" | "breaks" | "longer" | "shorter" | "watchdog" | "renewal" | "quorum" | "prompt";
   title: string;
   text: string;
   button?: string;
