@@ -111,3 +111,42 @@ func (c *Chart) FaultLabels() (texts []string) {
 	}
 	return texts
 }
+
+// A Label is the longest text of a bar, a note, a cause or a write, with the place that it is about.
+type Label struct {
+	Lane     string // the id of its row; "" above a story's lock
+	From, To trace.Time
+	Text     string
+	Number   int  // its place among the steps of the cause, or 0
+	Good     bool // it has a check mark
+}
+
+// Labels returns the labels of the bars and the notes, including those that find no room.
+func (c *Chart) Labels() (labels []Label) {
+	for _, b := range c.bars {
+		if len(b.texts) > 0 {
+			labels = append(labels, Label{c.rows[b.row].id, b.from, b.to, b.texts[0], b.number, false})
+		}
+	}
+	for _, n := range c.notes {
+		labels = append(labels, Label{c.rows[n.row].id, n.from, n.to, n.texts[0], n.number, n.tone == good})
+	}
+	return labels
+}
+
+// Labels returns the labels of the first run. The last one is its outcome, at the time up to which it is drawn.
+func (s *Story) Labels() []Label {
+	s.read()
+	p := s.panels[0]
+	labels := p.Labels()
+	for _, c := range p.causes {
+		labels = append(labels, Label{From: c.at, To: c.knownAt, Text: c.texts[0]})
+	}
+	for _, w := range p.writes {
+		labels = append(labels, Label{Lane: p.rows[w.row].id, From: w.at, To: w.at, Text: w.texts[0]})
+	}
+	return append(labels, Label{From: p.end, To: p.end, Text: p.outcome[0], Good: p.tone == good})
+}
+
+// Offset returns how far from the start of an axis of some length a time lies.
+func (c *Chart) Offset(t trace.Time, length int) int { return int(c.frame.position(t, int64(length))) }
