@@ -102,6 +102,7 @@ event.decide.spent: "{who} gets {k} of {n} OKs (quorum {need}) and accepts a loc
 event.decide.spent.over: "{who} gets {k} of {n} OKs (quorum {need}) and accepts a lock that expired {over} ago: {ttl} − {elapsed} elapsed − {drift} drift ≈ {validity}."
 event.decide.no-majority: "{who} gets {k} of {n} OKs, short of the quorum of {need}. The attempt fails."
 event.decide.too-late: "{who} gets {k} of {n} OKs (quorum {need}), but too late: {ttl} − {elapsed} elapsed − {drift} drift ≈ {validity}. The attempt fails."
+event.decide.expired: "{who} finds that its lock has expired in the meantime. The attempt fails."
 event.decide.no: "{who} gets {k} of {n} OKs (quorum {need}). The attempt fails: {why}."
 event.hold: "{who} believes it holds {key} until its clock reads {until}."
 event.hold.fence: "{who} believes it holds {key} with fencing token {fence} until its clock reads {until}."

@@ -102,6 +102,7 @@ event.decide.spent: "{who} mendapat {k} daripada {n} OK (kuorum {need}) dan mene
 event.decide.spent.over: "{who} mendapat {k} daripada {n} OK (kuorum {need}) dan menerima kunci yang luput {over} lalu: {ttl} − {elapsed} berlalu − {drift} hanyutan ≈ {validity}."
 event.decide.no-majority: "{who} mendapat {k} daripada {n} OK, kurang daripada kuorum {need}. Cubaan gagal."
 event.decide.too-late: "{who} mendapat {k} daripada {n} OK (kuorum {need}), tetapi terlambat: {ttl} − {elapsed} berlalu − {drift} hanyutan ≈ {validity}. Cubaan gagal."
+event.decide.expired: "{who} mendapati kuncinya sudah luput sementara menunggu. Cubaan gagal."
 event.decide.no: "{who} mendapat {k} daripada {n} OK (kuorum {need}). Cubaan gagal: {why}."
 event.hold: "{who} percaya ia memegang {key} sehingga jamnya menunjukkan {until}."
 event.hold.fence: "{who} percaya ia memegang {key} sehingga jamnya menunjukkan {until}, dengan token pagar {fence}."

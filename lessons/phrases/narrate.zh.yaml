@@ -102,6 +102,7 @@ event.decide.spent: "{who} 获得 {k}/{n} 票（需 {need} 票），接受了有
 event.decide.spent.over: "{who} 获得 {k}/{n} 票（需 {need} 票），接受了 {over}前已过期的锁：{ttl} − 耗时 {elapsed} − 漂移 {drift} ≈ {validity}。"
 event.decide.no-majority: "{who} 获得 {k}/{n} 票，不足 {need} 票，加锁失败。"
 event.decide.too-late: "{who} 获得 {k}/{n} 票（需 {need} 票），但有效期已耗尽：{ttl} − 耗时 {elapsed} − 漂移 {drift} ≈ {validity}。加锁失败。"
+event.decide.expired: "{who} 发现锁已在等待期间过期。加锁失败。"
 event.decide.no: "{who} 获得 {k}/{n} 票（需 {need} 票）。加锁失败：{why}。"
 event.hold: "{who} 认为自己持有 {key}，有效至本地时间 {until}。"
 event.hold.fence: "{who} 认为自己持有 {key}，有效至本地时间 {until}，防护令牌为 {fence}。"

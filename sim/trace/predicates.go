@@ -19,3 +19,9 @@ func (e *Event) IssuedFence() int64 {
 	token, _ := strconv.ParseInt(strings.TrimPrefix(e.Reply, "(integer) "), 10, 64)
 	return token
 }
+
+// ExpiredAfterGrant reports whether e is the Decide event with which a client gives up a lock that has expired
+// while it obtained its fencing token. Elapsed and Validity are then those of the grant, and do not explain e.
+func ExpiredAfterGrant(e *Event) bool {
+	return e.Kind == Decide && e.Why == WhyTooLate && e.Validity > 0 && e.Activity == ""
+}

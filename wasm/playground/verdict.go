@@ -3,6 +3,7 @@ package playground
 import (
 	"slices"
 
+	runhistory "lockstep/sim/analysis/history"
 	"lockstep/sim/trace"
 	"lockstep/wasm/figures"
 	"lockstep/web/playback/pacing"
@@ -80,6 +81,7 @@ func (v *verdictPanel) draw() {
 	if !serverRendered {
 		v.result.draw(l)
 	}
+	setFlag(v.view, Verdict, "data-undone", len(l.events) > 0 && runhistory.Undone(l.events))
 	v.drawOutcome(v.outcome)
 }
 

@@ -29,6 +29,16 @@ func TestServerRenderedVerdictStaysUntilReplaced(t *testing.T) {
 	}
 }
 
+func TestAVerdictIsMarkedIfTheJobIsUndone(t *testing.T) {
+	for ttl, want := range map[string]bool{"10s": false, "500ms": true} {
+		of := run.Run{Scenario: "redlock-steps-clock", Params: []run.Param{{Name: "lock.ttl", Value: ttl}}}
+		r := newHarness(t, of.Scenario, "r="+of.Link())
+		if got := r.view.has(Verdict, "data-undone"); got != want {
+			t.Errorf("with a TTL of %s, data-undone is %v, want %v", ttl, got, want)
+		}
+	}
+}
+
 func TestBranchVerdictIsPendingUntilReceived(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.noVerdicts = true

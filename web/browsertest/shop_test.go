@@ -36,7 +36,7 @@ func TestShopOversellsUntilItIsFenced(t *testing.T) {
 	}
 	g.speedUp()
 	g.waitForText(".host .damaged", "= 21, not 20")
-	g.waitForText("[data-mode=paused][data-answer=damaged] .answer", "n2 took over before A’s key was copied")
+	g.waitForText("[data-mode=paused][data-answer=damaged] .answer", "n1 crashed before A’s key was copied to n2")
 	g.waitForText(".shop-story > :last-child", "overwrites A’s update")
 	for _, size := range []screen{{width: 1920, height: 1080}, s} {
 		g.resize(size)

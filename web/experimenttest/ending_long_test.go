@@ -16,8 +16,8 @@ var plain = strings.NewReplacer("\u00a0", " ", "\u202f", " ").Replace
 // counts has, at each index, the words with which an ending claims that many charges or sales.
 var counts = [...]*regexp.Regexp{
 	regexp.MustCompile(`is unpaid|Nothing was written|No work was done|[Nn]othing was sold`),
-	regexp.MustCompile(`paid once|charged exactly once`),
-	regexp.MustCompile(`pays twice|paid twice|charged twice`),
+	regexp.MustCompile(`pays once|paid once|charged exactly once`),
+	regexp.MustCompile(`pays twice|charged twice`),
 }
 
 var (

@@ -40,6 +40,7 @@ const (
 )
 
 var rules = []rule{
+	newRule(falseWrite, `stops after writing`, func(o *oracle, c claim) bool { return len(o.writesInSection(c.who, c.From)) > 0 }),
 	newRule(falseWrite, `stops.*|WHO stops without writing`, func(o *oracle, c claim) bool {
 		return len(o.writesInSection(c.who, c.From)) == 0
 	}),

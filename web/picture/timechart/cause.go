@@ -2,6 +2,7 @@ package timechart
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 
@@ -18,9 +19,13 @@ type step struct {
 	at     trace.Time
 	kind   stepKind
 	number *int // the field of its bar or note that receives its number
+	seq    int  // of its event; lastOfInstant if it names none
 }
 
-// A stepKind orders the steps of one instant: a fault precedes its effect.
+// lastOfInstant orders a step after the others of its time.
+const lastOfInstant = math.MaxInt
+
+// A stepKind tells a fault from its effect.
 type stepKind int
 
 const (
@@ -48,7 +53,7 @@ func (c *Chart) explain() {
 		n := &c.notes[i]
 		worsens := n.tone == warning || (n.tone == bad && n.causal)
 		if worsens && n.from > failure.T && len(steps) < maxSteps {
-			steps = append(steps, step{n.from, effectStep, &n.number})
+			steps = append(steps, n.step())
 		}
 	}
 	if len(steps) < 2 {
@@ -133,24 +138,33 @@ func (n *note) isStep() bool {
 	return n.tone == plain && n.causal
 }
 
+func (n *note) step() step {
+	s := step{at: n.from, kind: effectStep, number: &n.number, seq: lastOfInstant}
+	if n.tone == fault {
+		s.kind = faultStep
+	}
+	if n.event != nil {
+		s.seq = n.event.Seq
+	}
+	return s
+}
+
 // stepsUntil returns the faults and their effects on the lock up to t, in order.
 func (c *Chart) stepsUntil(t trace.Time) (steps []step) {
 	for i := range c.bars {
 		if b := &c.bars[i]; b.style == pauseBar && b.from <= t {
-			steps = append(steps, step{b.from, faultStep, &b.number})
+			steps = append(steps, step{b.from, faultStep, &b.number, b.fault.Seq})
 		}
 	}
 	for i := range c.notes {
 		n := &c.notes[i]
 		if n.from <= t && n.isStep() {
-			kind := effectStep
-			if n.tone == fault {
-				kind = faultStep
-			}
-			steps = append(steps, step{n.from, kind, &n.number})
+			steps = append(steps, n.step())
 		}
 	}
-	sortStable(steps, func(a, b step) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.kind, b.kind)) })
+	sortStable(steps, func(a, b step) int {
+		return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.seq, b.seq), cmp.Compare(a.kind, b.kind))
+	})
 	return steps
 }
 

@@ -35,6 +35,7 @@ type Chart struct {
 	moments  []moment
 	pile     *pile // nil for lanes
 	guarded  bool  // a safeguard has made the overlaps harmless
+	undone   bool  // the run has ended without doing its job, so nothing in it is shown as a success
 
 	frame Frame
 	words phrase.Catalog
@@ -77,6 +78,7 @@ type bar struct {
 	count int               // the height of a counter's step
 	ttls  []*history.Effect // the effects that set the TTL of a key that is renewed
 	slow  bool              // the pause is a stall, during which the process runs
+	fault *trace.Event      // that begins the pause
 
 	// In a story.
 	described string   // replaces its text in the description
@@ -173,12 +175,15 @@ type note struct {
 	below    bool // the preferred side of the row
 	centered bool
 	inRow    bool     // even as a step, it is written on a narrow row, like the same note on other nodes
+	onValue  bool     // it is written on its resource's row, in place of the initial value
 	texts    []string // alternatives, longest first
 
 	// Its part in a failure. Unless these say otherwise, faults and warnings are steps of the cause.
 	causal  bool // it is a step, although it is neither
 	aside   bool // it is no step, such as a wait
 	outcome bool // it is the result
+
+	event *trace.Event // the one that it names, which orders the steps of one instant; may be nil
 
 	overlap       bool // it names an overlap
 	twoHolders    bool // that overlap is one of two holders, which is written as a tag
@@ -207,6 +212,7 @@ type moment struct {
 // must not change. If f has no time range, it is fitted to this run.
 func New(events []*trace.Event, say phrase.Catalog, f Frame) *Chart {
 	c := &Chart{frame: f, words: say, events: events, start: events[0], history: history.Read(events)}
+	c.undone = history.Undone(events)
 	for _, e := range events {
 		if e.Kind == trace.Violation {
 			c.violations = append(c.violations, e)

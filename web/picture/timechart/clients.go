@@ -56,7 +56,7 @@ func (l *lockLanes) readAttempts(who int) {
 			granted = e
 		case e.Kind == trace.Hold:
 			if l.quorum > 0 && granted != nil && granted.Validity > 0 && e == l.history.Holds[0].Start {
-				l.addValidity(row, who, e.T, granted)
+				l.addValidity(row, who, e, granted)
 			}
 			finish(e)
 		case e.Kind == trace.Enter, e.Kind == trace.Failure, trace.IsCrash(e),
@@ -80,10 +80,17 @@ func (l *lockLanes) isFailedAttempt(e *trace.Event) bool {
 
 // addValidity outlines the time for which a Redlock client may rely on its lock. If a clock of the run
 // drifts, the label also gives the margin for that.
-func (l *lockLanes) addValidity(row, who int, from trace.Time, decision *trace.Event) {
-	l.addBar(row, who, from, from.Add(decision.Validity), validBar)
+func (l *lockLanes) addValidity(row, who int, hold, decision *trace.Event) {
+	from, left := hold.T, decision.Validity
+	if hold.At.Read { // the client may have paused since it computed the validity
+		left = hold.Until.Sub(hold.At.Local)
+	}
+	if left <= 0 {
+		return
+	}
+	l.addBar(row, who, from, from.Add(left), validBar)
 
-	validity := l.duration(decision.Validity)
+	validity := l.duration(left)
 	texts := []string{l.say("valid", "time", validity)}
 	drifts := func(e *trace.Event) bool { return e.Kind == trace.Fault && e.Rate != 0 }
 	if decision.Drift > 0 && slices.ContainsFunc(l.events, drifts) {
@@ -174,6 +181,8 @@ func (l *lockLanes) addWaitNote(row int, from, to trace.Time, texts ...string) {
 func (l *lockLanes) whyFailed(e *trace.Event) []string {
 	count := []string{"n", strconv.Itoa(len(e.Acks)), "of", strconv.Itoa(len(l.keyRows))}
 	switch {
+	case trace.ExpiredAfterGrant(e):
+		return l.expiredAfterGrantTexts(e)
 	case e.Why == trace.WhyTooLate:
 		ttl := l.start.Clients[l.client(e.Who)].TTL
 		text := l.say("too-late", "time", l.duration(e.Elapsed), "ttl", l.duration(ttl))
@@ -182,6 +191,17 @@ func (l *lockLanes) whyFailed(e *trace.Event) []string {
 		return []string{l.words.Say("scene.too-few", count...)}
 	}
 	return nil
+}
+
+// expiredAfterGrantTexts returns the labels of a lock that was granted in time, and had expired by the decision e.
+func (l *lockLanes) expiredAfterGrantTexts(e *trace.Event) []string {
+	pausedAtExpiry := slices.ContainsFunc(l.leases, func(lease *history.Lease) bool {
+		return lease.Owner == e.Who && expires(lease) && lease.End.T <= e.T && l.suffers(e.Who, trace.WhatPause, lease.End.T)
+	})
+	if pausedAtExpiry {
+		return []string{l.say("expired.paused"), l.say("expired")}
+	}
+	return []string{l.say("expired")}
 }
 
 // readWork draws the holds and the critical sections.
@@ -222,6 +242,14 @@ func (c *Chart) writesAgain(s *history.Section) bool {
 	return c.next(s.Enter, func(e *trace.Event) bool { return e.Kind == trace.Write && e.Who == s.Enter.Who }) != nil
 }
 
+// wroteIn reports whether the client of a section has written before it next enters one.
+func (c *Chart) wroteIn(s *history.Section) bool {
+	next := c.next(s.Enter, func(e *trace.Event) bool {
+		return e.Who == s.Enter.Who && (e.Kind == trace.Write || e.Kind == trace.Enter)
+	})
+	return next != nil && next.Kind == trace.Write && applied(next)
+}
+
 // labelEarlyStop says that a client stopped its work, unless it violates more than mutual exclusion.
 func (l *lockLanes) labelEarlyStop(row int, s *history.Section) {
 	doesHarm := func(e *trace.Event) bool { return e.Who == s.Enter.Who && e.Rule != trace.RuleMutualExclusion }
@@ -231,6 +259,10 @@ func (l *lockLanes) labelEarlyStop(row int, s *history.Section) {
 
 	short := l.say("stops.short")
 	switch {
+	case l.wroteIn(s):
+		l.addNote(row, s.End.T, plain, l.say("stops.written"))
+	case l.undone:
+		l.addNote(row, s.End.T, fault, l.say("stops.unwritten", "who", s.Enter.Who), short).outcome = true
 	case l.onlyOverlaps() && !l.writesAgain(s):
 		l.addNote(row, s.End.T, good, l.say("stops.unwritten", "who", s.Enter.Who), short)
 	case s.End.Why == trace.WhyRenewalRefused:

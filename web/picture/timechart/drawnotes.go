@@ -21,19 +21,24 @@ func (d *canvas) drawNotes(panel draw.Box, r rank) {
 		if n.rank() != r || d.spareLabels <= 0 || d.boxes[n.row].H == 0 {
 			continue
 		}
+		if n.onValue {
+			d.drawOnValue(n)
+			continue
+		}
 		if n.from > d.frame.To && n.tone != warning && n.tone != bad {
 			continue
 		}
 
-		prefersRow := d.rows[n.row].narrow && n.tone == fault && (n.number == 0 || n.inRow)
 		switch {
-		case !prefersRow:
+		case !d.prefersRow(n):
 			if d.drawNote(n, panel) {
 				d.spendLabel()
+			} else if d.rows[n.row].narrow && n.number > 0 {
+				crowdedOut = append(crowdedOut, n)
 			}
 		case slices.ContainsFunc(d.groupNotes, n.isTwin):
 			continue
-		case d.drawInRow(n, n.texts[:1], nearDistance):
+		case d.drawInRow(n, n.texts[:1], n.reach()):
 			d.spendLabel()
 		default:
 			crowdedOut = append(crowdedOut, n)
@@ -45,9 +50,35 @@ func (d *canvas) drawNotes(panel draw.Box, r rank) {
 	}
 }
 
+// prefersRow reports whether a note about one of several nodes is best written on that node's row. Above the
+// group, "expires" would seem to be about the first node.
+func (d *canvas) prefersRow(n *note) bool {
+	if n.tone == plain {
+		return n.causal && d.continuesGroup(n.row)
+	}
+	return d.rows[n.row].narrow && n.tone == fault && (n.number == 0 || n.inRow)
+}
+
+// reach returns how far from its moment a note may be written on its row. The steps of the cause stay closest.
+func (n *note) reach() unit {
+	if n.number > 0 {
+		return nearDistance / 2
+	}
+	return nearDistance
+}
+
+// drawOnValue writes a note in the middle of its row.
+func (d *canvas) drawOnValue(n *note) {
+	if !d.spendLabel() || n.knownAt > d.now {
+		return
+	}
+	b := d.boxes[n.row]
+	d.text("strong amber mid", b.MidX(), b.MidY(), n.texts[0])
+}
+
 // drawBesideGroup writes a note that has no room on its row near its moment. It goes above or below the group
 // of nodes, where it also stands for its twins. Otherwise it takes a shorter text, and only as a last resort
-// a place further along its row.
+// a place further along its row. A step of the cause must stay at its moment, if need be with only its number.
 func (d *canvas) drawBesideGroup(n *note, panel draw.Box) {
 	if d.spareLabels <= 0 || slices.ContainsFunc(d.groupNotes, n.isTwin) {
 		return
@@ -55,8 +86,10 @@ func (d *canvas) drawBesideGroup(n *note, panel draw.Box) {
 	if d.drawNote(n, panel) {
 		d.groupNotes = append(d.groupNotes, n)
 		d.spendLabel()
-	} else if d.drawInRow(n, n.texts[1:], nearDistance) || d.drawInRow(n, n.texts, d.area.W) {
+	} else if d.drawInRow(n, n.texts, n.reach()) || (n.number == 0 && d.drawInRow(n, n.texts, d.area.W)) {
 		d.spendLabel()
+	} else if n.number > 0 && n.knownAt <= d.now {
+		d.drawNumber(n.number, d.x(n.from)-17*px, d.boxes[n.row].MidY())
 	}
 }
 
@@ -85,7 +118,20 @@ func (d *canvas) drawNote(n *note, panel draw.Box) bool {
 		}
 	}
 	d.paragraph(class, x, b.Y+lineHeight/2, lineHeight, lines)
+	if n.number > 0 && d.namesNode(n) {
+		d.drawLeader(n, b)
+	}
 	return true
+}
+
+// drawLeader joins a note in b, which is beside a group of nodes, to its moment on its own node's row.
+func (d *canvas) drawLeader(n *note, b draw.Box) {
+	x, row := d.x(n.from), d.boxes[n.row]
+	from, to := b.Bottom(), row.Y
+	if b.Y > row.Y {
+		from, to = b.Y, row.Bottom()
+	}
+	d.Line("flag", min(max(x, b.X+8*px), b.Right()), from, x, to)
 }
 
 // drawInRow writes one of a note's texts on a narrow row itself, which shows the node that it concerns. It reports
@@ -108,7 +154,11 @@ func (d *canvas) drawInRow(n *note, texts []string, maxDistance unit) bool {
 			if n.number > 0 {
 				d.drawNumber(n.number, x+8*px, y)
 			}
-			d.text("strong amber halo", x+n.indent(), y, invisible.Escape(text))
+			class := "strong halo"
+			if n.tone == fault {
+				class = "strong amber halo"
+			}
+			d.text(class, x+n.indent(), y, invisible.Escape(text))
 		}
 		return true
 	}

@@ -57,10 +57,14 @@ func (c *Chart) readFault(e *trace.Event, row int, labeled bool) {
 	if !ok || !labeled {
 		return
 	}
+	texts := []string{text}
+	if short := c.say("crash"); e.What == trace.WhatCrash && short != text && c.rows[row].narrow {
+		texts = append(texts, short)
+	}
 	if hasMoment(e) {
 		c.addMark(row, nobody, e.T, faultMark, "")
 	}
-	c.addNote(row, e.T, fault, text)
+	c.addNote(row, e.T, fault, texts...).event = e
 	c.addMoment("fault", row, e.T)
 }
 
@@ -127,6 +131,7 @@ func (c *Chart) addPause(e *trace.Event, row int) *bar {
 	c.addMoment("resume", row, end)
 	b := c.addBar(row, c.rows[row].who, e.T, end, pauseBar, texts...)
 	b.slow = e.What == trace.WhatStall
+	b.fault = e
 	return b
 }
 
@@ -178,6 +183,7 @@ func (c *Chart) readLinkFault(e *trace.Event, rowsOf func(string) []int) {
 			c.addMark(row, nobody, e.T, faultMark, "")
 			n := c.addNote(row, e.T, fault, texts...)
 			n.inRow = true
+			n.event = e
 			n.aside = c.rows[row].narrow && (len(marked) > 1 || !c.withheldKey(e)) // the fault is at most one step
 		}
 	}

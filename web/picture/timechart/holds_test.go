@@ -72,7 +72,7 @@ func checkAccountsOfHolds(events []*trace.Event, report func(property string, ho
 		check("the answer to damage names a cause", x.Class == faultanswer.Damaged)
 	}
 	if v.Outcome == trace.VerdictBroken && !grantorsDiffer(events) {
-		blamed := strings.Contains(v.Why+x.Reason, "split brain") || strings.Contains(v.Why, "without A’s key") || strings.Contains(x.Reason, "took over before")
+		blamed := strings.Contains(v.Why+x.Reason, "split brain") || strings.Contains(v.Why, "without A’s key") || strings.Contains(x.Reason, "key was copied")
 		check("a failover is not blamed if one node granted both locks", !blamed)
 	}
 	var st trace.State

@@ -128,7 +128,7 @@ func (l *lockLanes) readRenewal(b *bar, lease *history.Lease, f *history.Effect)
 	default:
 		b.ttls = lease.TTLs
 		l.addMark(b.row, b.who, f.T, tickMark, "")
-		if l.last().Verdict == trace.VerdictStuck && l.stalled(lease.Owner, f.T) {
+		if l.last().Verdict == trace.VerdictStuck && l.suffers(lease.Owner, trace.WhatStall, f.T) {
 			l.addNote(b.row, f.T, bad, l.say("renewed.stuck")).below = true
 		} else {
 			l.addNote(b.row, f.T, plain, l.say("renewed.to", "time", l.duration(f.TTL())), l.say("renewed")).centerBelow()
@@ -164,17 +164,19 @@ func (l *lockLanes) readLeaseEnd(lease *history.Lease, row int) {
 	} else if expiryMatters {
 		text = l.say("expires")
 	}
-	l.flagEnd(row, l.client(lease.Owner), end.T, text)
+	l.flagEnd(row, l.client(lease.Owner), end.Event, text)
 }
 
 // flagEnd names the end of a key, with a line down to its owner's row.
-func (l *lockLanes) flagEnd(row, who int, at trace.Time, text string) {
+func (l *lockLanes) flagEnd(row, who int, end *trace.Event, text string) {
+	at := end.T
 	n := l.addNote(row, at, plain, text)
 	if n.texts == nil { // an earlier note says the same
 		return
 	}
 	n.centered = true
 	n.causal = true
+	n.event = end
 
 	// Move the note to the front, so that it has first claim to the top of its line.
 	l.notes = append([]note{*n}, l.notes[:len(l.notes)-1]...)
@@ -219,10 +221,10 @@ func (c *Chart) keeps(lease *history.Lease, t trace.Time) bool {
 	})) <= t
 }
 
-// stalled reports whether a client's work hangs at t.
-func (c *Chart) stalled(who string, t trace.Time) bool {
+// suffers reports whether a client is in a pause or a stall at t, as what says.
+func (c *Chart) suffers(who, what string, t trace.Time) bool {
 	return slices.ContainsFunc(c.events, func(e *trace.Event) bool {
-		isStall := e.Kind == trace.Fault && e.What == trace.WhatStall && e.Why == ""
-		return isStall && e.Who == who && e.T <= t && t < e.T.Add(e.Lasts)
+		tookEffect := e.Kind == trace.Fault && e.What == what && e.Why == ""
+		return tookEffect && e.Who == who && e.T <= t && t < e.T.Add(e.Lasts)
 	})
 }

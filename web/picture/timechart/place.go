@@ -95,7 +95,7 @@ func (d *canvas) layouts(n *note, i int) (layouts [2]noteLayout) {
 		size, bold = textSize, false
 	}
 	text := n.texts[i]
-	if d.rows[n.row].narrow && n.tone == fault { // beside a group of nodes, it must name its own
+	if d.namesNode(n) {
 		text = d.nodeNames(n) + ": " + text
 	}
 	if n.number == 0 {
@@ -114,6 +114,11 @@ func (d *canvas) layouts(n *note, i int) (layouts [2]noteLayout) {
 		}
 	}
 	return layouts
+}
+
+// namesNode reports whether a note beside a group of nodes must name its own.
+func (d *canvas) namesNode(n *note) bool {
+	return d.prefersRow(n) || (d.rows[n.row].narrow && n.tone == fault)
 }
 
 // nodeNames lists the nodes that a note is about, together with its twins.
@@ -145,8 +150,11 @@ func (n *note) indent() unit {
 func (d *canvas) tryLayout(best *placement, n *note, layout noteLayout, panel draw.Box) (improved bool) {
 	top, bottom := d.groupEdges(n.row)
 	gaps := []unit{-3 * px, 3 * px, -10 * px, 10 * px} // the wider gap clears an overlap or a bolt
-	if d.rows[n.row].narrow && n.tone == fault {       // it names its node, so it may stand beyond another note
+	switch {
+	case d.namesNode(n): // so it may stand beyond another note
 		gaps = append(gaps, -3*px-lineHeight, 3*px+lineHeight)
+	case n.number > 0 && n.row+1 < len(d.rows) && d.continuesGroup(n.row+1): // below, it would be at another node
+		gaps = []unit{-3 * px, -10 * px}
 	}
 
 	for _, gap := range gaps {

@@ -115,8 +115,19 @@ func (l *resourceLane) addVersion(write *trace.Event, who int) {
 	}
 }
 
-// labelResult sums up the run's only resource, if it has been written and is intact.
+// labelResult sums up the run's only resource, if it is intact.
 func (l *resourceLane) labelResult() {
+	if l.undone { // no write divides the row, so the note is written on it
+		text := l.say("undone.ledger")
+		if l.resource.Kind == "stock" {
+			text = l.say("undone.stock")
+		}
+		n := l.addNote(l.row, l.last().T, fault, text)
+		n.outcome = true
+		n.onValue = true
+		l.bars[l.current].texts = nil
+		return
+	}
 	if l.lastWrite == nil || l.damaged || len(l.start.Resources) != 1 || l.start.Driven {
 		return
 	}

@@ -105,6 +105,9 @@ func (c *Chart) preventsDamage(write *trace.Event) bool {
 	if c.last().Kind != trace.End || c.last().Verdict == trace.VerdictBroken || c.frame.Failed {
 		return false
 	}
+	if c.undone || write.Why == trace.WhyNoFence {
+		return false
+	}
 	// Without a shared lock, no writer is the rightful one.
 	admitsStale := !c.frame.Local && c.violation(trace.RuleStaleWrite) != nil
 	rejectsHolder := (write.Why == trace.WhyStaleNumber || write.Why == trace.WhyAnothers) && c.acquiredLast(write)
@@ -116,6 +119,8 @@ func (c *Chart) rejectionTexts(write *trace.Event) (texts []string) {
 	switch write.Why {
 	case trace.WhyStaleNumber:
 		texts = append(texts, c.say("rejected.stale", "who", write.Who))
+	case trace.WhyNoFence:
+		texts = append(texts, c.say("rejected.no-token", "who", write.Who))
 	case trace.WhyAnothers:
 		texts = append(texts, c.say("rejected.reused", "who", write.Who))
 	case trace.WhySessionEnded:

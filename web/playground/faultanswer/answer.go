@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/sim/analysis/availability"
+	"lockstep/sim/analysis/history"
 	"lockstep/sim/analysis/lockloss"
 	"lockstep/sim/trace"
 	"lockstep/web/text/phrase"
@@ -72,19 +73,29 @@ func (a *answerer) answer(f finding) wire.Explanation {
 	}
 	answer.Hint, answer.HintWho = hint(r, f)
 
-	if out, ok := findLockout(r, f); ok {
-		answer.Headline = say("locked-out", "who", out.who).in(a.phrases)
-		answer.Reason = a.lockoutReason(out, f)
+	if f.kind.isHarmless() && history.Undone(r.events) {
+		answer.Class = Lucky
+		answer.Headline = verdict.Undone(a.phrases, r.events)
+		answer.Reason = whyUndone(r).in(a.phrases)
+		answer.Seq = max(answer.Seq, lastIndex(r.events, affectsVerdict))
 		return answer
 	}
 
-	answer.Headline = headline(r, f).in(a.phrases)
-	answer.Reason = sentences(f.reason, note(r, f)).in(a.phrases)
-	if wait, ok := waitBehind(r, f); ok && wait.Cause == lockloss.LostRelease { // the wait begins after the work
-		answer.Seq = max(answer.Seq, wait.Shown.Seq)
+	if out, ok := findLockout(r, f); ok {
+		answer.Headline = say("locked-out", "who", out.who).in(a.phrases)
+		answer.Reason = a.lockoutReason(out, f)
+	} else {
+		answer.Headline = headline(r, f).in(a.phrases)
+		answer.Reason = sentences(f.reason, note(r, f)).in(a.phrases)
+		if wait, ok := waitBehind(r, f); ok && wait.Cause == lockloss.LostRelease { // the wait begins after the work
+			answer.Seq = max(answer.Seq, wait.Shown.Seq)
+		}
 	}
+
 	if charge := soleCharge(r); f.kind == stopped && charge != nil { // the holder may charge during the outage
 		answer.Seq = max(answer.Seq, charge.Seq)
+	} else if f.kind != damaged {
+		answer.Reason = verdict.Join(a.phrases, answer.Reason, payments(r.events).in(a.phrases))
 	}
 	return answer
 }

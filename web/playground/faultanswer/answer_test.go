@@ -46,11 +46,14 @@ func TestAnswers(t *testing.T) {
 		{"single; lock.stop_at_validity=true", "client:A@1s", trace.Leave, "tap.hint", lucky + paused + "so B acquired the lock too, but A checked its lock and stopped."},
 		{"single; fencing", "client:A@1s", trace.Write, "fenced", safe + paused + "so B acquired the lock too, but fencing rejected A’s old token."},
 		{"single; fencing", "resource:stock@1.7s client:B@7s resource:stock@13.1s", trace.Write, "fenced", safe + "B’s lock expired during its pause, so A acquired the lock too, but fencing rejected B’s old token."},
-		{"fast-clocks", "client:A@50ms", trace.Leave, "", lucky + paused + "so B acquired the lock too, but A checked its lock and stopped."},
-		{"scenario redlock", "client:A@100ms", trace.Leave, "", "lucky: B is locked out, but the data is intact. " + paused + "but B had given up, and A checked its lock and stopped."},
+		{"fast-clocks", "client:A@50ms", trace.Leave, "", lucky + paused + "so B acquired the lock too, but A checked its lock and stopped. The customer pays once."},
+		{
+			"scenario redlock", "client:A@100ms", trace.Leave, "",
+			"lucky: The invoice is unpaid, so the job must run again. " + paused + "so A stopped without writing. B never acquired the lock.",
+		},
 
-		{"sentinel", "node:n1@1s", trace.Violation, "fence", oversold + "n2 took over before A’s key was copied, " + both},
-		{"sentinel", "node:n1@3s node:n1@7s node:n2@11s", trace.Violation, "fence", oversold + "n1 took over before A’s key was copied, " + both},
+		{"sentinel", "node:n1@1s", trace.Violation, "fence", oversold + "n1 crashed before A’s key was copied to n2, " + both},
+		{"sentinel", "node:n1@3s node:n1@7s node:n2@11s", trace.Violation, "fence", oversold + "n2 crashed before A’s key was copied to n1, " + both},
 		{"single", "resource:stock@1s", trace.Violation, "watchdog", oversold + "A’s work outlasted the TTL, " + both},
 		{"single", "node:n1@1s node:n1@2s", trace.Violation, "fence", oversold + "Redis restarted without A’s key, " + both},
 		{"single; watchdog", "link:A>*@1s client:A@3.5s", trace.Violation, "fence", oversold + "A could not reach Redis, A paused, and A’s watchdog could not renew the lock, " + rival},
@@ -107,7 +110,7 @@ func TestTheVerdictExplainsWhatTheRuleDoesNotCover(t *testing.T) {
 		events := v.open(settings).events
 		judged := verdict.Judge(en, events)
 		x := faultanswer.OrVerdict(en, events, judged)
-		if x.Class != "" || x.Headline != judged.Headline || !strings.Contains(judged.Why, x.Reason) || hasCause && x.Reason == "" || x.Seq < judged.Seq {
+		if x.Class != "" || x.Headline != judged.Headline || !strings.HasPrefix(x.Reason, judged.FirstCause()) || hasCause && judged.FirstCause() == "" || x.Seq < judged.Seq {
 			t.Errorf("%s: %+v", settings, x)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // A clause says what one fault did to a hold, or how the hold lost its lock. Several faults can share
-// the blame, so a reason joins clauses: "n1 crashed, and n2 took over before A’s key was copied".
+// the blame, so a reason joins clauses: "A could not reach n4, and n3 restarted without A’s key".
 type clause struct {
 	kind    clauseKind
 	who     string
@@ -39,6 +39,8 @@ const (
 	watchdogFailed            clauseKind = "watchdog-failed"
 	writeInFlight             clauseKind = "in-flight"
 	keyNotCopied              clauseKind = "not-copied"
+	crashedBeforeCopy         clauseKind = "not-copied.crashed"
+	isolatedBeforeCopy        clauseKind = "not-copied.isolated"
 	splitBrain                clauseKind = "old-primary"
 	smallQuorum               clauseKind = "small-quorum"
 	restartedEmpty            clauseKind = "restarted"

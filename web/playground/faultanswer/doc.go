@@ -8,7 +8,8 @@
 //   - [Damaged]: damage follows the fault. The reason is how the lock was lost.
 //   - [Stopped]: no client can acquire the lock again.
 //   - [Protected] or [Lucky]: the reason is the step that fails, for the work that gets through the most
-//     steps. A deadline check, an interrupted watchdog and a timely copy without WAIT are luck.
+//     steps. A deadline check, an interrupted watchdog and a timely copy without WAIT are luck. So is a
+//     run in which nobody does the job, whose answer says so instead (job.go).
 //
 // The rule covers one or two clients that share a built-in, exclusive lock on Redis. It leaves
 // other systems to the verdict, as it does any run whose trace shows no reason. Only the server

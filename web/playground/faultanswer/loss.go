@@ -142,9 +142,31 @@ func (q inquiry) lossClause(cause causality.Cause) (clause, bool) {
 	case isKeyLoss:
 		return q.aboutHolder(keyLoss, cause.Nodes...), true
 	case cause.Event != nil && cause.Event == q.states.At(q.shown).Election:
-		return q.aboutHolder(keyNotCopied, cause.Nodes...), true
+		return q.lostCopy(cause), true
 	}
 	return clause{}, false
+}
+
+// lostCopy returns the clause for a key that a new primary lacks. If the old primary has crashed or was cut off,
+// that is what stopped the copy, and the takeover only came later.
+func (q inquiry) lostCopy(cause causality.Cause) clause {
+	c := q.aboutHolder(keyNotCopied, cause.Nodes...)
+	election := cause.Event
+	old := q.states.At(election).Former
+
+	crashes := func(e *trace.Event) bool { return trace.IsCrash(e) && e.Who == string(old) }
+	switch {
+	case q.occurs(q.hold.Start, election, crashes), q.stateBefore(election).IsDown(old):
+		c.kind = crashedBeforeCopy
+	case cause.Away != nil && cause.Away.What == trace.WhatPartition:
+		c.kind = isolatedBeforeCopy
+	default:
+		return c
+	}
+
+	c.nodes = []trace.NodeID{old}
+	c.wording = say("lost."+string(c.kind), "who", c.who, "old", names(q.run, old), "new", names(q.run, cause.Nodes...))
+	return c
 }
 
 // isExpiryInPause reports whether a cause comes down to a key that expired while its holder was paused.

@@ -108,7 +108,10 @@ func (c clause) beyond(main clause) (clause, bool) {
 	case clientStalled:
 		return c, main.kind != outlastedTTL
 	case crashed:
-		return c, main.kind != restartedEmpty || !slices.Equal(c.nodes, main.nodes)
+		namesCrash := main.kind == restartedEmpty || main.kind == crashedBeforeCopy
+		return c, !namesCrash || !slices.Equal(c.nodes, main.nodes)
+	case isolated:
+		return c, main.kind != isolatedBeforeCopy || !slices.Equal(c.nodes, main.nodes)
 	case keyDropped:
 		if main.kind == restartedEmpty {
 			namedByMain := func(id trace.NodeID) bool { return slices.Contains(main.nodes, id) }

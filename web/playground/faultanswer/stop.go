@@ -90,15 +90,9 @@ func acquiredDuringOutage(r *run) (who string, ok bool) {
 	return last.Who, true
 }
 
-// endsWithInvoice reports whether the trace is complete, and its clients work on an invoice.
-func (r *run) endsWithInvoice() bool {
-	hasInvoice := len(r.start.Resources) == 1 && r.start.Resources[0].Kind == "ledger" && !r.start.Driven
-	return r.end.Kind == trace.End && hasInvoice
-}
-
 // soleCharge returns the write that has paid the run's invoice, or nil unless there is exactly one.
 func soleCharge(r *run) *trace.Event {
-	if !r.endsWithInvoice() {
+	if !endsWithInvoice(r.events) {
 		return nil
 	}
 	if charges := causality.AppliedWrites(r.events, ""); len(charges) == 1 {
@@ -110,7 +104,7 @@ func soleCharge(r *run) *trace.Event {
 // invoiceAfterStop says whether the invoice has been paid, and whose last attempt has failed. A stop says
 // neither by itself: a holder needs no node to finish its work.
 func invoiceAfterStop(r *run) text {
-	if !r.endsWithInvoice() {
+	if !endsWithInvoice(r.events) {
 		return nil
 	}
 

@@ -1,6 +1,7 @@
 package faultanswer
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/sim/causality"
@@ -25,6 +26,8 @@ func OrVerdict(c phrase.Catalog, events []*trace.Event, v verdict.Verdict) wire.
 	answer := wire.Explanation{Headline: v.Headline, Reason: v.FirstCause(), Seq: max(len(events)-1, 0)}
 	if i := slices.IndexFunc(events, causality.IsDamage); i >= 0 {
 		answer.Reason = verdict.Join(c, answer.Reason, unfenced(events, events[i]).in(c))
+	} else if v.Outcome != trace.VerdictOK { // the headline of any other verdict may leave the job's fate open
+		answer.Reason = verdict.Join(c, answer.Reason, cmp.Or(verdict.Undone(c, events), payments(events).in(c)))
 	}
 	hasStory := v.FirstCause() != "" && len(events[0].Clients) <= 2 && !events[0].HasTraffic()
 	if hasStory {

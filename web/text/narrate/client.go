@@ -138,6 +138,8 @@ func (nr narrator) outcome(distinct int) string {
 		switch {
 		case !hasQuorum && (e.Why == trace.WhyNoMajority || e.Why == ""):
 			return "no-majority"
+		case trace.ExpiredAfterGrant(e):
+			return "expired"
 		case e.Why == trace.WhyTooLate || (hasQuorum && expires && e.Validity <= 0):
 			return "too-late"
 		}

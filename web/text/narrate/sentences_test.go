@@ -182,6 +182,8 @@ var sentences = []sentence{
 		"A gets 1 of 3 OKs, short of the quorum of 2. The attempt fails.", "not-held"},
 	{"decide: too late", nil, trace.Event{Kind: trace.Decide, Who: "A", Acks: []trace.NodeID{"n1", "n2", "n3"}, Need: 2, Elapsed: 35 * trace.Second, Drift: 302 * ms, Validity: -5_302_000, Why: "too late"},
 		"A gets 3 of 3 OKs (quorum 2), but too late: 30 s − 35 s elapsed − 302 ms drift ≈ −5.3 s. The attempt fails.", "not-held"},
+	{"decide: expired after the grant", nil, trace.Event{Kind: trace.Decide, Who: "A", Acks: []trace.NodeID{"n1", "n2"}, Need: 2, Elapsed: 50 * ms, Validity: 9 * trace.Second, Why: "too late"},
+		"A finds that its lock has expired in the meantime. The attempt fails.", "not-held"},
 	{"hold", nil, holdEvent,
 		"A believes it holds lock:invoice:42 until its clock reads 9.89 s.", "belief"},
 	{"hold with a fencing token", nil, trace.Event{Kind: trace.Hold, Who: "A", Key: key, Until: 1_500_000, Fence: 33},

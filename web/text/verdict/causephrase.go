@@ -46,6 +46,10 @@ func (w *wording) kindKey(previous *trace.Event, cause *causality.Cause) string 
 		return key + "." + e.What
 	case causality.PausedInSection, causality.PausedWithKey:
 		return w.form(key, "."+e.What)
+	case causality.TooLate:
+		if trace.ExpiredAfterGrant(e) {
+			return "verdict.cause.too-late.expired"
+		}
 	case causality.CounterLost, availability.TooFewReplicas:
 		return w.form(key, "."+e.Kind.String(), "."+e.What)
 	case causality.HolderCrashed, causality.EntryExpired, causality.ReleaseLost:

@@ -1,6 +1,7 @@
 package verdict
 
 import (
+	"lockstep/sim/analysis/history"
 	"lockstep/sim/causality"
 	"lockstep/sim/trace"
 	"lockstep/web/text/narrate"
@@ -74,6 +75,7 @@ func (x *explainer) explainLocks() {
 		x.explainMissingToken()
 	case len(x.why.Events) > 0:
 		x.explainViolation()
+		x.addSentence(Undone(x.phrases, x.events)) // the other cases say so in their headlines
 	case x.why.Wait != causality.Wait{}:
 		x.explainWait()
 	default:
@@ -94,6 +96,17 @@ func (x *explainer) explainLocks() {
 	} else {
 		x.addEarlyEnd()
 	}
+}
+
+// Undone returns the sentence that says that a run's job must run again, or "" if it need not.
+func Undone(c phrase.Catalog, events []*trace.Event) string {
+	switch {
+	case !history.Undone(events):
+		return ""
+	case events[0].Resources[0].Kind == "stock":
+		return c.Say("verdict.undone.stock")
+	}
+	return c.Say("verdict.undone.ledger")
 }
 
 // explainMissingToken explains a run whose resource requires a fencing token that nothing issues.
