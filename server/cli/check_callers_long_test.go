@@ -67,7 +67,18 @@ func TestCheckJudgesTheCodeAroundALock(t *testing.T) {
 `,
 		},
 		"after a helper": {source: caller("await " + pay + ";\nawait db.mail(id);"), want: "After its release: db.mail() on line 12\n"},
-		"a second lock":  {source: caller("await " + pay + ";\nawait withLock('mail:' + id, () => db.mail(id));"), omit: "After its release"},
+		"a second lock": {
+			source: caller("await " + pay + ";\nawait withLock('mail:' + id, () => db.mail(id));"),
+			want:   "db.pay() on line 11, db.mail() on line 12\n  After its release: withLock() on line 12 (acquires a lock again)\n",
+		},
+		"the same lock again": {
+			source: caller("await " + pay + ";\nawait withLock('lock:' + id, () => db.mail(id));"),
+			want:   "db.pay() on line 11, db.mail() on line 12\n  After its release: withLock() on line 12 (acquires a lock again)\n",
+		},
+		"nine calls": {
+			source: inlineLock("", "return;", "await db.a(); await db.b(); await db.c(); await db.d(); await db.e(); await db.f(); await db.g(); await db.h(); await db.pay();", ""),
+			want:   "db.h() on line 10, db.pay() on line 10\n",
+		},
 
 		"a catch block":    {source: caller("try { await " + pay + "; }\ncatch { await db.pay(id); }"), want: "my.js:12: " + repeated},
 		"a handler":        {source: caller("await " + pay + ".catch(() => db.pay(id));"), want: repeated},

@@ -85,3 +85,18 @@ func TestCheckMasksThePasswordInAURL(t *testing.T) {
 		})
 	}
 }
+
+func TestCheckPassesWithWorkThatItCannotPlace(t *testing.T) {
+	t.Parallel()
+	file := programFile(t, lockFunctions+`export async function bill(id) {
+  await withLock('lock:' + id, 5000, async () => { await pay.load(id); setTimeout(() => pay.charge(id), 10); });
+}`)
+	for format, want := range map[string]string{
+		"text": "Could not be placed: pay.charge() on line 15\n",
+		"json": `"work_unplaced":[{"file":`,
+	} {
+		t.Run(format, func(t *testing.T) {
+			wantContains(t, checkOutput(t, exitOK, file, "--strict", "--format", format), want)
+		})
+	}
+}

@@ -39,6 +39,7 @@ const (
 type Wording struct {
 	Phrases phrase.Catalog
 	Full    bool // no list is cut
+	Brief   bool // the lists of work are cut too, as for a file of a folder
 	Editor  bool // the reader has no --verbose
 }
 
@@ -196,8 +197,10 @@ func (w Wording) unrunCall(call UnrunCall, where string) string {
 // their author can see that one is outside it.
 func (w Wording) work(r *Result) (groups []WorkGroup) {
 	add := func(label string, names []string) {
-		if len(names) > 0 {
+		if w.Brief {
 			names = listed(w, names, maxListedNames, "check-output.pass.more-names", strings.Clone)
+		}
+		if len(names) > 0 {
 			groups = append(groups, WorkGroup{w.Phrases.Say(label), strings.Join(names, w.Phrases.Say("list.comma"))})
 		}
 	}
@@ -205,12 +208,19 @@ func (w Wording) work(r *Result) (groups []WorkGroup) {
 	// Under the lock, the calls that are not awaited come first, because they may outlast it.
 	unawaited := filter.All(r.Work, func(call Work) bool { return call.Unawaited })
 	awaited := filter.All(r.Work, func(call Work) bool { return !call.Unawaited })
-	const plain = "check-output.pass.call"
-	add("check-output.pass.before", w.calls(plain, r.WorkBefore))
-	add("check-output.pass.under", slices.Concat(w.calls("check-output.pass.call.unawaited", unawaited), w.calls(plain, awaited)))
-	add("check-output.pass.after", w.calls(plain, r.WorkAfter))
-	add("check-output.pass.refused", w.calls(plain, r.WorkRefused))
+	add("check-output.pass.before", w.group(r.WorkBefore))
+	add("check-output.pass.under", slices.Concat(w.calls("check-output.pass.call.unawaited", unawaited), w.group(awaited)))
+	add("check-output.pass.after", w.group(r.WorkAfter))
+	add("check-output.pass.refused", w.group(r.WorkRefused))
+	add("check-output.pass.unplaced", w.group(r.WorkUnplaced))
 	return groups
+}
+
+// group words some calls. Those that acquire the lock again come first, because they divide the work under it.
+func (w Wording) group(calls []Work) []string {
+	relocks := filter.All(calls, func(call Work) bool { return call.relocks })
+	others := filter.All(calls, func(call Work) bool { return !call.relocks })
+	return slices.Concat(w.calls("check-output.pass.call.relocks", relocks), w.calls("check-output.pass.call", others))
 }
 
 // calls words each function of some calls with a phrase, which names its lines.
@@ -224,6 +234,7 @@ func (w Wording) calls(key string, calls []Work) (texts []string) {
 		lines[call.Function] = append(lines[call.Function], call.Line)
 	}
 
+	w.Full = w.Full || !w.Brief
 	for _, function := range functions {
 		texts = append(texts, w.Phrases.Say(key, "function", function, "where", w.lines(lines[function]...)))
 	}
@@ -236,7 +247,7 @@ func (w Wording) uncheckedWork(r *Result) []string {
 	var parts []string
 	if slices.ContainsFunc(r.TestedCalls, func(call TestedCall) bool { return !call.hasWork }) {
 		parts = append(parts, w.Phrases.Say("check-output.pass.work.unnamed"))
-	} else if len(r.Work) > 0 {
+	} else if len(r.Work)+len(r.WorkUnplaced) > 0 {
 		parts = append(parts, w.Phrases.Say("check-output.pass.work"))
 	}
 	if fits := w.fitsInTTL(r); fits != "" {

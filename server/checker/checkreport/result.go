@@ -42,13 +42,14 @@ type Result struct {
 	// ReplacedWork names the user's own work, with its lines, for each lock whose driver replaced it.
 	ReplacedWork []string `json:"replaced_work,omitempty"`
 	// These say what a pass has tested, and what it has not. They are set together; see [Result.IsPass].
-	TestedCalls []TestedCall `json:"tested_calls,omitempty"`
-	UnrunCalls  []UnrunCall  `json:"unrun_calls,omitempty"`
-	Work        []Work       `json:"work,omitempty"` // under the lock
-	WorkBefore  []Work       `json:"work_before,omitempty"`
-	WorkAfter   []Work       `json:"work_after,omitempty"`
-	WorkRefused []Work       `json:"work_refused,omitempty"`
-	Guide       string       `json:"guide,omitempty"`
+	TestedCalls  []TestedCall `json:"tested_calls,omitempty"`
+	UnrunCalls   []UnrunCall  `json:"unrun_calls,omitempty"`
+	Work         []Work       `json:"work,omitempty"` // under the lock
+	WorkBefore   []Work       `json:"work_before,omitempty"`
+	WorkAfter    []Work       `json:"work_after,omitempty"`
+	WorkRefused  []Work       `json:"work_refused,omitempty"`
+	WorkUnplaced []Work       `json:"work_unplaced,omitempty"`
+	Guide        string       `json:"guide,omitempty"`
 
 	// Caveats are the assumptions on which the verdict may depend.
 	Caveats []string `json:"caveats,omitempty"`

@@ -56,6 +56,8 @@ type Work struct {
 	Position
 	Function  string `json:"function"`
 	Unawaited bool   `json:"unawaited,omitempty"`
+
+	relocks bool // it acquires the lock again
 }
 
 // addScope records what a pass has tested, and what it has not.
@@ -98,15 +100,16 @@ func (b *Builder) addScope(r *Result, scope filecheck.Scope) {
 	}
 
 	groups := map[awaitsites.Stage]*[]Work{
-		awaitsites.Before:  &r.WorkBefore,
-		awaitsites.Under:   &r.Work,
-		awaitsites.After:   &r.WorkAfter,
-		awaitsites.Refused: &r.WorkRefused,
+		awaitsites.Before:   &r.WorkBefore,
+		awaitsites.Under:    &r.Work,
+		awaitsites.After:    &r.WorkAfter,
+		awaitsites.Refused:  &r.WorkRefused,
+		awaitsites.Unplaced: &r.WorkUnplaced,
 	}
 	byLine := func(a, b awaitsites.Call) int { return a.Line - b.Line }
 	for _, call := range slices.SortedStableFunc(slices.Values(scope.Work), byLine) {
 		group := groups[call.Stage]
-		if work := (Work{inFile(call.Line), call.Text, call.Unawaited}); !slices.Contains(*group, work) {
+		if work := (Work{inFile(call.Line), call.Text, call.Unawaited, call.Relocks}); !slices.Contains(*group, work) {
 			*group = append(*group, work)
 		}
 	}

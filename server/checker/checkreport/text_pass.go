@@ -26,9 +26,11 @@ func (t Text) pass(r *Result) []string {
 
 // briefPass is like [Text.pass], for a file of a folder. It gives no reasons.
 func (t Text) briefPass(r *Result) []string {
-	pass := t.wording().Pass(r)
+	w := t.wording()
+	w.Brief = true
+	pass := w.Pass(r)
 	if r.HasCallers { // see [Text.unrunInLocks]
-		pass.Unchecked = t.wording().uncheckedWork(r)
+		pass.Unchecked = w.uncheckedWork(r)
 	}
 
 	var ids []string

@@ -65,17 +65,20 @@ func (s *section) sourceSection(work *span) awaitsites.Section {
 		Acquisition: labels(s.callsAt(s.acquire.sent)),
 		Work:        labels(append(around, work)),
 	}
+	if s.release != nil && s.release.File == trace.ProgramFile {
+		section.ReleaseLine = s.release.Line
+	}
 	for _, a := range s.spans {
-		if a.File != trace.ProgramFile || a.Callback || !s.covers(a.began) {
+		if a.File != trace.ProgramFile || !s.covers(a.began) {
 			continue
 		}
 
 		// A slow call of the user's may be under way during a renewal or the release too.
 		sendsAtOnce := s.sends(a.began, min(a.evaluated, s.end(a)), s.locking)
-		if (sendsAtOnce || a.InFinally) && a.began > work.began && a.during(s.until()) {
+		if (sendsAtOnce || (a.InFinally && !a.Callback)) && a.began > work.began && a.during(s.until()) {
 			section.Release = append(section.Release, a.label)
 		}
-		isLockCall := sendsAtOnce && a != work
+		isLockCall := sendsAtOnce && a != work && !a.Callback
 		if isLockCall && !slices.Contains(section.LockCalls, a.label) {
 			section.LockCalls = append(section.LockCalls, a.label)
 		}
@@ -172,7 +175,8 @@ func (s *search) readSource(r *Result, a, solo *attempt, work *span) error {
 	r.OwnWork = source.Calls
 	r.OtherWork = source.Outside
 	r.Repeated = repeatedCalls(source.Outside)
-	if r.OwnWork == nil && !r.Choices.Before && r.Work.File == trace.ProgramFile {
+	isListed := slices.ContainsFunc(source.Outside, func(call awaitsites.Call) bool { return call.Line == r.Work.Line })
+	if r.OwnWork == nil && !isListed && !r.Choices.Before && r.Work.File == trace.ProgramFile {
 		r.OwnWork = []awaitsites.Call{{Line: r.Work.Line, Text: r.Work.Text}} // such as a built-in's sleep
 	}
 	return nil

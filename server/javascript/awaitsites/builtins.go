@@ -119,7 +119,8 @@ func (b builtIns) has(call sourceCall) bool {
 	first := root(call.Callee)
 	name := syntax.Name(first)
 	chained, _ := syntax.Chained(call.CallExpression)
-	if chained != "" || syntax.IsHelper(name) || syntax.IsFunction(first) {
+	_, imports := call.Callee.(*ast.DynamicImportExpression)
+	if chained != "" || imports || syntax.IsHelper(name) || syntax.IsFunction(first) {
 		return true
 	}
 	if b.isValue(first) || b.isName(name) {

@@ -1,7 +1,6 @@
 package awaitsites
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -20,6 +19,8 @@ type Section struct {
 	Work        []string `json:",omitempty"` // it ends with the work
 	Release     []string `json:",omitempty"`
 
+	ReleaseLine int `json:",omitempty"` // the line that sent the release, or 0 if it is in another file
+
 	Refusal   []string `json:",omitempty"` // the labels of the sites that only a refused client reached
 	LockCalls []string `json:",omitempty"` // the labels of the other sites that are a part of the lock
 	LockLines []int    `json:",omitempty"` // the lines that sent a command on the lock's key
@@ -28,20 +29,21 @@ type Section struct {
 
 // Work lists the calls that the source has in and around a [Section].
 type Work struct {
-	Calls   []Call            `json:",omitempty"` // under the lock
+	Calls   []Call            `json:",omitempty"` // those that are [Under] or [Unplaced]
 	Outside []Call            `json:",omitempty"`
 	Texts   map[string]string `json:",omitempty"` // like [Await.Text], but with the names that the file uses
 }
 
-// A Stage says where a call stands in relation to the lock.
+// A Stage says where a call stands in relation to the lock, on every path that reaches it.
 type Stage uint8
 
 // The stages.
 const (
-	Under   Stage = iota
-	Before        // the lock has not been requested
-	After         // it has been released
-	Refused       // it was refused, or the attempt threw
+	Under    Stage = iota
+	Before         // the lock has not been requested
+	After          // it has been released
+	Refused        // it was refused, or the attempt threw
+	Unplaced       // the source does not settle whether it is held
 )
 
 // A Call is a call that the entry file makes, or may make.
@@ -51,6 +53,7 @@ type Call struct {
 	Text      string // such as db.invoices.create()
 	Stage     Stage  `json:",omitempty"`
 	Unawaited bool   `json:",omitempty"`
+	Relocks   bool   `json:",omitempty"` // it acquires the lock again
 
 	// Repeats is the line of the same call under the lock, if this one is [Refused] and both are awaited
 	// or returned. Otherwise it is 0.
@@ -64,7 +67,8 @@ type Source struct {
 	HasGlobal func(name string) bool // in Node.js
 }
 
-// A sourceCall is a call with the nodes around it, outermost first.
+// A sourceCall is a call with the nodes around it, outermost first. A tagged template is one too, and so is
+// a function that is passed, as pay is in ids.map(pay).
 type sourceCall struct {
 	*ast.CallExpression
 	ancestors []any
@@ -102,14 +106,21 @@ type workReader struct {
 	Source
 	section  Section
 	sites    map[string]siteNode
-	calls    []sourceCall
 	graph    *syntax.Graph
 	builtIns builtIns
 	promises promiseFlow
+	scopes   scopes
+	lock     lockCalls
+
+	calls   []sourceCall
+	callAt  map[ast.Expression]sourceCall // the same calls, by the node that each was made from
+	isWork  map[*ast.CallExpression]bool
+	leaving map[any]bool // the results of [workReader.leavesWork]
 }
 
-// ReadWork lists the calls under the lock and around it. A trial takes one branch of each
-// condition, and cannot tell whether a missing service returns a promise, so the list comes from the source.
+// ReadWork lists the calls under the lock and around it. A trial takes one branch of each condition, and
+// cannot tell whether a missing service returns a promise, so it only shows which calls are the lock's.
+// A [walk] then follows every path through the source.
 func ReadWork(statements []ast.Statement, source Source, section Section) *Work {
 	locate := func(at file.Idx) (string, int) { return trace.ProgramFile, source.Line(at) }
 	m := newMarker(locate)
@@ -122,23 +133,24 @@ func ReadWork(statements []ast.Statement, source Source, section Section) *Work 
 		sites:    m.nodes,
 		graph:    syntax.NewGraph(statements),
 		builtIns: findBuiltIns(statements, source.HasGlobal),
+		scopes:   findScopes(statements),
+		callAt:   make(map[ast.Expression]sourceCall),
+		leaving:  make(map[any]bool),
+		isWork:   make(map[*ast.CallExpression]bool),
 	}
-	r.promises = newPromiseFlow(statements, r.graph, slices.Concat(r.nodesExcept(section.Acquisition, section.Work), r.releases()))
-	syntax.WalkWithAncestors(statements, func(node any, ancestors []any) {
-		if call, ok := node.(*ast.CallExpression); ok && source.Line(call.LeftParenthesis) > 0 {
-			r.calls = append(r.calls, sourceCall{call, slices.Clone(ancestors)})
-		}
-	})
+	r.promises = newPromiseFlow(statements, r.graph, slices.Concat(r.acquisitions(), r.releases()))
+	syntax.WalkWithAncestors(statements, r.findCalls)
+	r.findLockCalls()
+	r.findWork()
 
-	held := r.underLock()
-	work := &Work{Outside: r.outside(held), Texts: make(map[string]string)}
-	for _, call := range held {
-		if !call.delegates {
-			work.Calls = append(work.Calls, r.describe(call.sourceCall, call.holder))
+	work := &Work{Texts: make(map[string]string)}
+	for _, call := range r.bestWalk(statements).placed() {
+		if call.Stage == Under || call.Stage == Unplaced {
+			work.Calls = append(work.Calls, call)
+		} else {
+			work.Outside = append(work.Outside, call)
 		}
 	}
-	slices.SortStableFunc(work.Calls, byLine)
-	slices.SortStableFunc(work.Outside, byLine)
 
 	for _, label := range section.Quoted {
 		if site, ok := r.sites[label]; ok {
@@ -168,188 +180,67 @@ func (r *workReader) releases() []siteNode {
 	return r.nodesExcept(r.section.Release, r.section.Acquisition)
 }
 
-func byLine(a, b Call) int { return cmp.Compare(a.Line, b.Line) }
-
-// A heldCall is a call under the lock.
-type heldCall struct {
-	sourceCall
-	holder    any  // the function that must wait for it, or nil for the top-level code
-	delegates bool // it only leads to other held calls, by which the user knows the work
-}
-
-// wrappers returns the awaits that were under way during both the acquisition and the work, outermost first.
-func (r *workReader) wrappers() []siteNode {
-	return r.nodes(filter.All(r.section.Work, func(label string) bool { return slices.Contains(r.section.Acquisition, label) }))
-}
-
 // acquisitions returns the awaits that ended once the lock was acquired, outermost first.
 func (r *workReader) acquisitions() []siteNode {
 	return r.nodesExcept(r.section.Acquisition, r.section.Work)
 }
 
-// underLock returns the section's calls. The lock is held either by a function of the file, from one of its
-// awaits to another, or by a wrapper such as redlock.using(), during a callback.
-func (r *workReader) underLock() []heldCall {
-	stack := r.nodes(r.section.Work)
-	if len(stack) == 0 {
-		return nil
-	}
-	inCallbacks := r.inCallbacks(r.wrappers())
-
-	acquisitions := r.acquisitions()
-	if len(acquisitions) == 0 && inCallbacks == nil {
-		return r.inFunction(stack[len(stack)-1].function()) // the callback got to the lock in some other way
-	}
-	if len(acquisitions) == 0 {
-		return inCallbacks
-	}
-
-	var calls []heldCall
-	for _, call := range r.inHolder(acquisitions[0]) {
-		delegates := inCallbacks != nil && callsParameter(call.CallExpression, call.ancestors) // as in withLock(key, fn)
-		calls = append(calls, heldCall{call, acquisitions[0].function(), delegates})
-	}
-	return append(calls, inCallbacks...)
-}
-
-// inHolder returns the calls of the function that awaits the acquisition, from there to its release.
-func (r *workReader) inHolder(acquisition siteNode) []sourceCall {
-	holder := acquisition.function()
-	start := acquisition.expression.Idx1()
-	end, releases := r.end(holder)
-	work := r.workIn(holder)
-
-	return r.withoutParts(filter.All(r.calls, func(call sourceCall) bool {
-		at := call.LeftParenthesis
-		if at < start || !runsIn(call, holder) || followsRefusal(call, acquisition, work) || r.onlyRefusedMakes(call) {
-			return false
-		}
-		return !releases || call.isIn(work.expression) || (at < end && !r.followsEarlyRelease(call))
-	}))
-}
-
-// workIn returns the await with which a function works. It may reach the work through another function,
-// whose call then stands for it.
-func (r *workReader) workIn(holder any) siteNode {
-	stack := r.nodes(r.section.Work)
-	if i := slices.IndexFunc(stack, func(s siteNode) bool { return s.isIn(holder) }); i >= 0 {
-		return stack[i]
-	}
-	return stack[len(stack)-1]
-}
-
-// followsEarlyRelease reports whether a call comes after a release in the same branch.
-func (r *workReader) followsEarlyRelease(call sourceCall) bool {
-	releasesFirst := func(statement ast.Statement) bool {
-		s, ok := statement.(*ast.ExpressionStatement)
-		return ok && s.Idx1() <= call.Idx0() && r.isRelease(syntax.Unwrap(s.Expression))
-	}
-	return slices.ContainsFunc(local(call.ancestors), func(node any) bool {
-		block, ok := node.(*ast.BlockStatement)
-		return ok && ending(block) != nil && slices.ContainsFunc(block.List, releasesFirst)
-	})
-}
-
-// runsIn reports whether a call is in a function, or else in the top-level code and its callbacks.
-func runsIn(call sourceCall, function any) bool {
-	if function != nil {
-		return call.isIn(function)
-	}
-	i := slices.IndexFunc(call.ancestors, syntax.IsFunction)
-	if i < 0 {
-		return true
-	}
-	_, isPassed := call.ancestors[i-1].(*ast.CallExpression)
-	return isPassed
-}
-
-// end returns where a function last releases the lock, and reports whether it does. The trial may have
-// taken an early return, which has a release of its own.
-func (r *workReader) end(holder any) (end file.Idx, releases bool) {
-	for _, call := range r.calls {
-		if runsIn(call, holder) && r.isRelease(call.CallExpression) {
-			end = max(end, call.Idx0())
+// findCalls adds the calls that a node makes.
+func (r *workReader) findCalls(node any, ancestors []any) {
+	add := func(e ast.Expression, call *ast.CallExpression, ancestors []any) {
+		r.callAt[e] = sourceCall{call, slices.Clone(ancestors)}
+		if r.Line(call.LeftParenthesis) > 0 {
+			r.calls = append(r.calls, r.callAt[e])
 		}
 	}
-	return end, end > 0
-}
 
-// isRelease reports whether an expression is the same as one that released the lock in the trial.
-func (r *workReader) isRelease(e ast.Expression) bool {
-	return slices.ContainsFunc(r.releases(), func(release siteNode) bool { return isSameCall(syntax.Bare(release.expression), e) })
-}
-
-// followsRefusal reports whether only a client that did not get the lock makes a call: it is in the loop
-// that retries, in the catch block of the acquisition, or in a branch that the result chooses over the work.
-func followsRefusal(call sourceCall, acquisition, work siteNode) bool {
-	result := assignedNames(innermost(local(acquisition.ancestors), isAssignment))
-	for _, node := range call.ancestors {
-		surroundsAttempt := acquisition.isIn(node) && !work.isIn(node)
-		switch n := node.(type) {
-		case *ast.WhileStatement, *ast.DoWhileStatement, *ast.ForStatement:
-			if surroundsAttempt {
-				return true
-			}
-		case *ast.TryStatement:
-			if surroundsAttempt && n.Catch != nil && call.isIn(n.Catch) {
-				return true
-			}
-		case *ast.IfStatement:
-			arm := n.Consequent
-			if !call.isIn(arm) {
-				arm = n.Alternate
-			}
-			isResult := func(name string) bool { return slices.Contains(result, name) }
-			testsResult := acquisition.isIn(n) || slices.ContainsFunc(syntax.Names(n.Test), isResult)
-			avoidsWork := call.isIn(arm) && !work.isIn(arm) && (ending(arm) != nil || work.isIn(n))
-			if testsResult && avoidsWork && !acquisition.isIn(arm) {
-				return true
+	switch n := node.(type) {
+	case *ast.TemplateLiteral:
+		if n.Tag != nil {
+			add(n, &ast.CallExpression{Callee: n.Tag, LeftParenthesis: n.OpenQuote}, ancestors)
+		}
+	case *ast.CallExpression:
+		add(n, n, ancestors)
+		for _, argument := range withProperties(n.ArgumentList) {
+			if name := unbound(argument); isPath(name) {
+				passed := &ast.CallExpression{Callee: name, LeftParenthesis: name.Idx0()}
+				r.callAt[name] = sourceCall{passed, append(slices.Clone(ancestors), n)}
 			}
 		}
 	}
-	return false
 }
 
-// inCallbacks returns the calls in the functions that the innermost of some wrappers' calls passes.
-func (r *workReader) inCallbacks(wrappers []siteNode) []heldCall {
-	for _, wrapper := range slices.Backward(wrappers) {
-		var calls []heldCall
-		for _, call := range r.callsOf(wrapper) {
-			for _, function := range r.callbacks(call) {
-				calls = append(calls, r.inFunction(function)...)
-			}
-		}
-		if calls != nil {
-			return calls
+// findWork tells the user's work from the built-ins, the lock's own calls, and the first links of a chain
+// such as db.select().from(orders), which is one call to its author.
+func (r *workReader) findWork() {
+	calls := filter.All(r.calls, func(call sourceCall) bool { return r.mayBeWork(call) && !r.isOfLock(call) })
+	for _, call := range calls {
+		r.isWork[call.CallExpression] = true
+	}
+	for _, call := range calls {
+		for _, link := range links(call.Callee) {
+			delete(r.isWork, link)
 		}
 	}
-	return nil
 }
 
-// callsOf returns the call that a site awaits. For Promise.all([withLock(key, fn)]) and the like, it
-// returns the calls inside that have a callback.
-func (r *workReader) callsOf(site siteNode) []sourceCall {
-	call, ok := syntax.Bare(site.expression).(*ast.CallExpression)
-	if !ok {
-		return nil
-	}
-	if syntax.Name(root(call)) != "Promise" {
-		return []sourceCall{{call, site.ancestors}}
-	}
-	return filter.All(r.calls, func(inner sourceCall) bool {
-		isDirect := inner.isIn(call) && innermostFunction(inner.ancestors) == site.function()
-		return isDirect && !r.builtIns.has(inner) && len(r.callbacks(inner)) > 0
-	})
+// mayBeWork leaves out the built-ins, which include the resolve() of a new Promise.
+func (r *workReader) mayBeWork(call sourceCall) bool {
+	_, settles := r.scopes.parents[r.scopes.variable(call.Callee).scope].(*ast.NewExpression)
+	return !settles && !r.builtIns.has(call) && syntax.LastName(call.Callee) != "bind"
 }
 
-// callbacks returns the file's functions that a call passes.
-func (r *workReader) callbacks(call sourceCall) (functions []any) {
-	for _, argument := range withProperties(call.ArgumentList) {
-		if function := r.definition(argument, call.ancestors); function != nil {
-			functions = append(functions, function)
-		}
+// workIn returns the work that a function has in its source.
+func (r *workReader) workIn(function any) []sourceCall {
+	return filter.All(r.calls, func(call sourceCall) bool { return r.isWork[call.CallExpression] && call.isIn(function) })
+}
+
+// unbound returns f for f.bind(this), and otherwise its argument.
+func unbound(e ast.Expression) ast.Expression {
+	if call, ok := e.(*ast.CallExpression); ok && syntax.LastName(call.Callee) == "bind" && receiver(call.Callee) != nil {
+		return receiver(call.Callee)
 	}
-	return functions
+	return e
 }
 
 // withProperties adds the values of the object literals among some arguments.
@@ -368,91 +259,52 @@ func withProperties(arguments []ast.Expression) (values []ast.Expression) {
 }
 
 // definition returns the function that an expression is or names, or nil if the file has not just one.
-func (r *workReader) definition(e ast.Expression, ancestors []any) any {
-	e = syntax.Unwrap(e)
+// A method of another object counts only if the trial went through such a call to the lock.
+func (r *workReader) definition(e ast.Expression) any {
+	e = syntax.Unwrap(unbound(e))
 	if syntax.IsFunction(e) {
 		return e
 	}
 
+	functions := r.graph.Functions[syntax.LastName(e)]
 	object, _ := syntax.Member(e)
-	isOwn := object == nil || syntax.Path(object) == "this"
-	functions := slices.Compact(slices.Clone(r.graph.Functions[syntax.LastName(e)]))
-	if !isOwn || len(functions) != 1 || isParameter(syntax.Name(e), ancestors) {
+	switch {
+	case object == nil:
+		scope := r.scopes.variable(e).scope
+		functions = filter.All(functions, func(f ast.Expression) bool {
+			ancestors := r.scopes.ancestors(f)
+			return innermostFunction(ancestors) == scope && innermost(local(ancestors), isObject) == nil
+		})
+		if len(functions) > 1 { // in different blocks
+			functions = filter.All(functions, func(f ast.Expression) bool {
+				return slices.Contains(r.scopes.ancestors(e), innermost(r.scopes.ancestors(f), isBlock))
+			})
+		}
+	case syntax.Path(object) != "this":
+		sites := r.nodes(slices.Concat(r.section.Acquisition, r.section.Release))
+		isTried := slices.ContainsFunc(sites, func(s siteNode) bool { return syntax.Describe(s.expression) == syntax.Describe(e)+"()" })
+		functions = filter.All(functions, func(f ast.Expression) bool {
+			isMethod := innermost(local(r.scopes.ancestors(f)), isObject) != nil
+			return isTried && isMethod && hasSite(f, sites) && !slices.Contains(r.scopes.ancestors(e), any(f))
+		})
+	}
+	if len(functions) != 1 {
 		return nil
 	}
 	return functions[0]
 }
 
-// inFunction returns the calls of a callback. If it only awaits another of the file's functions, as in
-// () => collect(id), the result has the calls of that function.
-func (r *workReader) inFunction(function any) (calls []heldCall) {
-	for seen := []any{function}; function != nil; {
-		inside := r.withoutParts(filter.All(r.calls, func(call sourceCall) bool { return call.isIn(function) }))
-		if len(inside) == 0 {
-			break
-		}
-
-		for i := range calls {
-			calls[i].delegates = true
-		}
-		for _, call := range inside {
-			calls = append(calls, heldCall{sourceCall: call, holder: function})
-		}
-		onlyAwaitsOne := len(inside) == 1 && r.promises.isAwaited(inside[0], function)
-		function = r.definition(inside[0].Callee, inside[0].ancestors)
-		if !onlyAwaitsOne || slices.Contains(seen, function) {
-			break
-		}
-		seen = append(seen, function)
-	}
-	return calls
-}
-
-// withoutParts leaves out the built-ins, the lock's own calls, and the first links of a chain such as
-// db.select().from(orders), which is one call to its author.
-func (r *workReader) withoutParts(calls []sourceCall) []sourceCall {
-	calls = filter.All(calls, func(call sourceCall) bool { return !r.builtIns.has(call) && !r.isOfLock(call) })
-
-	isLink := make(map[*ast.CallExpression]bool)
-	for _, call := range calls {
-		for _, link := range links(call.Callee) {
-			isLink[link] = true
-		}
-	}
-	return filter.All(calls, func(call sourceCall) bool { return !isLink[call.CallExpression] })
-}
-
-// isOfLock reports whether a call acquires, renews or releases the lock, or supplies an argument for that.
-func (r *workReader) isOfLock(call sourceCall) bool {
-	sentCommand := slices.Contains(r.section.LockLines, r.Line(call.LeftParenthesis)) && takesText(syntax.LastName(call.Callee))
-	if sentCommand || r.isLockSite(call.CallExpression) || slices.ContainsFunc(call.ancestors, isInterval) {
+func isObject(node any) bool {
+	switch node.(type) {
+	case *ast.ObjectLiteral, *ast.ClassLiteral:
 		return true
 	}
-	return slices.ContainsFunc(local(call.ancestors), func(node any) bool {
-		outer, ok := node.(*ast.CallExpression)
-		return ok && r.isLockSite(outer)
-	})
+	return false
 }
 
-func (r *workReader) isLockSite(e ast.Expression) bool {
-	isIt := func(site siteNode) bool { return syntax.Bare(site.expression) == e }
-	return r.isRelease(e) || slices.ContainsFunc(r.nodes(r.section.LockCalls), isIt)
-}
-
-// isInterval recognizes the timer of a watchdog, which a short trial does not see fire.
-func isInterval(node any) bool {
-	call, ok := node.(*ast.CallExpression)
-	return ok && syntax.LastName(call.Callee) == "setInterval"
-}
-
-// describe words a call that holder, a function or nil, makes.
-func (r *workReader) describe(call sourceCall, holder any) Call {
-	return Call{
-		Line:      cmp.Or(r.Line(call.Idx0()), r.Line(call.LeftParenthesis)),
-		Offset:    int(call.LeftParenthesis),
-		Text:      r.text(call.CallExpression),
-		Unawaited: !r.promises.isAwaited(call, holder),
-	}
+func isBlock(node any) bool {
+	_, ok := node.(*ast.BlockStatement)
+	return ok
 }
 
 // text describes an expression. It restores the first name, which esbuild numbers if it shadows another.

@@ -10,14 +10,15 @@ import (
 	"github.com/grafana/sobek/parser"
 )
 
-// readWork returns the calls of a section, with a "!" before those that are not awaited.
+// readWork returns the calls of a section, with a "?" before those that are unplaced, and a "!" before
+// the others that are not awaited.
 func readWork(t *testing.T, source string, section Section) string {
 	t.Helper()
 	tree, err := sobek.Parse("job.js", source, parser.IsModule)
 	if err != nil {
 		t.Fatal(err)
 	}
-	globals := strings.Fields("console fetch JSON Promise Set setInterval setTimeout")
+	globals := strings.Fields("Boolean console fetch JSON Promise Set setInterval setTimeout")
 	work := ReadWork(tree.Body, Source{
 		Text:      source,
 		Line:      func(at file.Idx) int { return tree.File.Position(int(at) - tree.File.Base()).Line },
@@ -26,7 +27,9 @@ func readWork(t *testing.T, source string, section Section) string {
 
 	var calls []string
 	for _, call := range work.Calls {
-		if call.Unawaited {
+		if call.Stage == Unplaced {
+			call.Text = "?" + call.Text
+		} else if call.Unawaited {
 			call.Text = "!" + call.Text
 		}
 		calls = append(calls, call.Text)
@@ -38,8 +41,8 @@ func TestReadWorkListsTheCallsUnderALock(t *testing.T) {
 	for _, tt := range []struct{ name, code, want string }{
 		{"a forgotten await", "pay(id);", "!pay()"},
 		{"both branches", "if (id) await pay(id); else await db.debit(id);", "pay() db.debit()"},
-		{"a returned promise", "return pay(id);", "pay()"},
-		{"a promise in a returned object", "return { receipt: pay(id) };", "!pay()"},
+		{"a returned promise", "if (id) return pay(id);", "pay()"},
+		{"a promise in a returned object", "if (id) return { receipt: pay(id) };", "!pay()"},
 		{"a promise that is awaited later", "const paid = pay(id); await paid;", "pay()"},
 		{"a promise that is only passed on", "const order = db.find(id); await pay(order);", "!db.find() pay()"},
 		{"a promise that is taken for its value", "const order = db.find(id); await order.save(order.total);", "!db.find() order.save()"},
@@ -51,7 +54,29 @@ func TestReadWorkListsTheCallsUnderALock(t *testing.T) {
 		{"built-ins", "console.log(JSON.stringify(id.trim()), randomUUID()); const seen = new Set(); seen.add(id);", ""},
 		{"a request", "fetch(id);", "!fetch()"},
 		{"a service's method with a built-in's name", "db.push(id);", "!db.push()"},
-		{"a watchdog", "setInterval(() => extend(id), 1000);", ""},
+		{"a watchdog", "setInterval(() => held.extend(5000), 1000);", ""},
+		{"a timer", "setTimeout(() => pay(id), 10); setInterval(db.poll, 10);", "?pay() ?db.poll()"},
+		{"a helper's timer", "const later = () => { setTimeout(pay, 10); }; later();", "?pay()"},
+		{"a sleep", "await new Promise((resolve) => setTimeout(resolve, 10)); await pay(id);", "pay()"},
+		{"a listener", "db.on('ready', () => pay(id));", "!db.on() ?pay()"},
+		{"a handler that nothing awaits", "db.find(id).then(() => pay(id));", "!db.find() ?pay()"},
+		{"the rest of a forEach", "id.items.forEach(async (item) => { await db.find(item); await pay(item); });", "!db.find() ?pay()"},
+		{"a passed function", "await Promise.all(id.items.map(pay)); await db.find(id).then(db.save);", "pay() db.find() db.save()"},
+		{"a passed built-in", "id.items.filter(Boolean);", ""},
+		{"a tagged template", "await db.sql`update orders`;", "db.sql()"},
+		{"an import", "await import('printer');", ""},
+		{"a function that is only stored", "db.hooks.done = () => pay(id);", "?pay()"},
+		{"a release", "await release(id); await pay(id);", ""},
+		{"a release in a branch", "if (await db.find(id)) await release(id); await pay(id);", "db.find() ?pay()"},
+		{"a release in a loop", "for (const item of id.items) { await pay(item); await release(id); }", "?pay()"},
+		{"a release in a case", "switch (id) { case 1: await release(id); case 2: await pay(id); break; default: await db.save(); }", "?pay() db.save()"},
+		{"a release before a labelled break", "out: for (;;) { for (;;) { await release(id); break out; } } await pay(id);", ""},
+		{"a release on a timer", "setTimeout(() => release(id), 10); await pay(id);", "?pay()"},
+		{"a release through the result", "await held.unlock(); await pay(id);", ""},
+		{"a flag that records a release", "let done = false; if (id) { await release(id); done = true; } if (!done) await pay(id);", "pay()"},
+		{"a flag that other code sets", "let lost = false; db.on(() => { lost = true; }); if (lost) await release(id); await pay(id);", "!db.on() ?pay()"},
+		{"a flag that a watchdog sets", "let lost = false; setInterval(() => { lost = !held.extend(); }); if (lost) await release(id); await pay(id);", "?pay()"},
+		{"the release of something else", "await db.release(); await pay(id);", "db.release() pay()"},
 		{"an early release", "if (id) { await release(id); return; } await pay(id);", "pay()"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
@@ -74,6 +99,7 @@ export async function job(id) { before();
 
 func TestReadWorkLooksIntoAWrappersCallback(t *testing.T) {
 	for _, tt := range []struct{ name, callback, want string }{
+		{"an imported function", "db.save", "db.save()"},
 		{"only a call without await", "async () => { pay(id); }", "!pay()"},
 		{"a last call without await", "async () => { await pay(id); db.markPaid(id); }", "pay() !db.markPaid()"},
 		{"an option", "{ task: async () => { pay(id); } }", "!pay()"},
@@ -82,9 +108,13 @@ func TestReadWorkLooksIntoAWrappersCallback(t *testing.T) {
 		{"such a call without await", "() => { collect(id); }", "!collect()"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
+			callee := "fn"
+			if strings.HasPrefix(tt.callback, "{") {
+				callee = "fn.task"
+			}
 			source := `async function withLock(key, fn) {
   if (!(await acquire(key))) return;
-  try { await fn(); }
+  try { await ` + callee + `(); }
   finally { await release(key); }
 }
 async function collect(id) { await db.find(id); pay(id); }
