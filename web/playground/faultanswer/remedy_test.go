@@ -45,7 +45,7 @@ func TestDamageDespiteFencingSaysWhy(t *testing.T) {
 	v, en := newVisit(t), coursetest.Phrases(t, "en")
 	for _, c := range []struct{ settings, want string }{
 		{"numbered-writer; clients.B.work.takes=5s; clients.B.work.write_at=5s", "B’s read carried no token: A wrote with token 32 before the guard had seen 33"},
-		{"single; lock.fence=resource; resources.stock.guard=fencing; faults=[{at: 1s, pause: {client: A, for: 6s}}]" + shortShop, "B’s read carried no token"},
+		{"single; lock.fence=redis; resources.stock.guard=fencing; faults=[{at: 1s, pause: {client: A, for: 6s}}]" + shortShop, "B’s read carried no token"},
 		{"numbered-writer; faults.2={when: {kind: send, who: n1, node: A}, pause: {client: A, for: 11s}}", "A drew 33 in a separate request, after B drew 32"},
 		{"numbered-writer; faults.2={at: 5s, crash: {node: n1, restart: 1s}}", "counter went back: B drew 1 after the stale holder A had drawn 32"},
 	} {
