@@ -153,7 +153,7 @@ func (d *canvas) tryLayout(best *placement, n *note, layout noteLayout, panel dr
 	switch {
 	case d.namesNode(n): // so it may stand beyond another note
 		gaps = append(gaps, -3*px-lineHeight, 3*px+lineHeight)
-	case n.number > 0 && n.row+1 < len(d.rows) && d.continuesGroup(n.row+1): // below, it would be at another node
+	case n.isStep() && n.row+1 < len(d.rows) && d.continuesGroup(n.row+1): // below, it would be at another node
 		gaps = []unit{-3 * px, -10 * px}
 	}
 
