@@ -25,8 +25,6 @@ site.teach.demos.key: "Live demos need the demo key that the server printed. The
 site.teach.no-ticket: "This browser cannot start live demos. On the instructor’s computer, press Enter in the terminal that runs lockstep teach, and open the link that it prints."
 site.teach.hidden: "Show the instructor’s talks"
 site.teach.hidden.about: "The talks that an instructor has written for this server are private."
-site.teach.sign-out: "Sign out"
-site.teach.sign-out.about: "This browser then forgets its rooms, so download their answers first. To remove a class too, forget its key on its page."
 site.teach.private: "Read the talk"
 site.teach.private.about: "This page has the speaker’s notes and the answers. Learners see the slides in a room."
 room.demo.ticket: "To allow live demos, press Enter in the terminal that runs lockstep teach, and open its link in this browser."

@@ -25,8 +25,6 @@ site.teach.demos.key: "Demo langsung memerlukan kunci demo yang dipaparkan oleh 
 site.teach.no-ticket: "Pelayar ini tidak boleh memulakan demo langsung. Pada komputer pengajar, tekan Enter dalam terminal yang menjalankan lockstep teach, kemudian buka pautan yang dipaparkan."
 site.teach.hidden: "Tunjukkan kuliah pengajar"
 site.teach.hidden.about: "Kuliah yang ditulis oleh pengajar untuk pelayan ini tidak terbuka kepada umum."
-site.teach.sign-out: "Log keluar"
-site.teach.sign-out.about: "Pelayar ini akan melupakan biliknya, jadi muat turun jawapannya dahulu. Untuk membuang kelas juga, buang kuncinya di halaman kelas itu."
 site.teach.private: "Baca kuliah"
 site.teach.private.about: "Halaman ini mengandungi nota penyampai dan jawapan. Pelajar melihat slaid di dalam bilik."
 room.demo.ticket: "Untuk membenarkan demo langsung, tekan Enter dalam terminal yang menjalankan lockstep teach, kemudian buka pautannya dalam pelayar ini."

@@ -25,8 +25,6 @@ site.teach.demos.key: "现场演示需要服务器启动时打印的演示密钥
 site.teach.no-ticket: "此浏览器无权启动现场演示。请在讲师电脑上运行 lockstep teach 的终端里按回车，再打开它打印的链接。"
 site.teach.hidden: "显示讲师的讲稿"
 site.teach.hidden.about: "讲师为这台服务器编写的讲稿不对外公开。"
-site.teach.sign-out: "退出登录"
-site.teach.sign-out.about: "退出后，此浏览器会忘记它开过的课堂，请先下载答题结果。如果还要移除班级，请在班级页面移除密钥。"
 site.teach.private: "查看讲稿"
 site.teach.private.about: "此页面包含主讲人的备注和答案。学员可以在课堂中观看幻灯片。"
 room.demo.ticket: "要启用现场演示，请在运行 lockstep teach 的终端里按回车，再用此浏览器打开它打印的链接。"

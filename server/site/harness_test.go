@@ -23,9 +23,12 @@ func noClassroom(*http.ServeMux, *Config, Shared) TalkGuard { return publicTalks
 
 type publicTalks struct{}
 
-func (publicTalks) IsPrivate(*lesson.Lesson) bool                         { return false }
-func (publicTalks) TakesToken() bool                                      { return false }
-func (publicTalks) Admit(http.ResponseWriter, *http.Request, string) bool { return true }
+func (publicTalks) IsPrivate(*lesson.Lesson) bool { return false }
+func (publicTalks) TakesToken() bool              { return false }
+
+func (publicTalks) Guard(w http.ResponseWriter, r *http.Request, _ string, next http.Handler) {
+	next.ServeHTTP(w, r)
+}
 
 // testSite is a site together with the Config that it was built from.
 type testSite struct {

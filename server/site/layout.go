@@ -50,6 +50,7 @@ func (l *PageLayout) View(lang, rest string) *View {
 	v.HasShipPage = l.course != nil && l.course.HasReference(lang, shipPage)
 	if l.course != nil {
 		v.Rounds = newRoundsEntry(l.course, lang)
+		v.EndsAtSignOut = l.isInTalk(lang, rest)
 	}
 	v.Programs = l.library != nil && l.library.ProgramsEnabled()
 	for _, other := range phrase.Languages {
@@ -59,6 +60,17 @@ func (l *PageLayout) View(lang, rest string) *View {
 		})
 	}
 	return &v
+}
+
+// isInTalk reports whether a path below the language's root is that of a talk, or of one of its challenges.
+func (l *PageLayout) isInTalk(lang, rest string) bool {
+	inLesson, ok := strings.CutPrefix(rest, "lesson/")
+	if !ok {
+		return false
+	}
+	slug, _, _ := strings.Cut(inLesson, "/")
+	found, ok := l.course.Lesson(lang, slug)
+	return ok && found.Talk != nil
 }
 
 // viewerIn returns the player's data for a language.

@@ -27,7 +27,7 @@ type TalkGuard interface {
 	// TakesToken reports whether a talk's page accepts a form with the instructor token.
 	TakesToken() bool
 
-	// Admit reports whether a request may see any part of the lesson with the given slug, and otherwise
-	// responds with the refusal.
-	Admit(w http.ResponseWriter, r *http.Request, slug string) bool
+	// Guard passes a request to next if it may see the lesson with the given slug, and otherwise responds
+	// with the refusal.
+	Guard(w http.ResponseWriter, r *http.Request, slug string, next http.Handler)
 }

@@ -161,10 +161,11 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	handler, pattern := s.mux.Handler(r)
 	if pattern != "" {
-		if slug, ok := slugIn(r, pattern); ok && !s.private.Admit(w, r, slug) {
-			return
+		if slug, ok := slugIn(r, pattern); ok {
+			s.private.Guard(w, r, slug, s.mux)
+		} else {
+			s.mux.ServeHTTP(w, r)
 		}
-		s.mux.ServeHTTP(w, r)
 		return
 	}
 	if to, ok := s.withoutTrailingSlash(r); ok {

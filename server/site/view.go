@@ -32,6 +32,10 @@ type View struct {
 	ChecksProxy   bool   // a page with the player always does
 	WatchVersion  string // see Config.WatchVersion
 
+	// EndsAtSignOut marks a page that may show or hold something of an instructor's. It is requested again
+	// when its browser signs out: see web/static/page/sign-out.js.
+	EndsAtSignOut bool
+
 	Viewer       *viewerData // nil if the page does not load the player
 	TextFirst    bool        // the player loads at low priority
 	MayRedirect  bool        // page.js may leave the page, so the player is not preloaded

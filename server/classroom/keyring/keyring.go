@@ -93,18 +93,18 @@ func (k Kind) Keep(w http.ResponseWriter, r *http.Request, code room.Code, key s
 
 // Drop expires the cookie of a code. The browser may still be able to derive the key.
 func (k Kind) Drop(w http.ResponseWriter, code room.Code) {
-	http.SetCookie(w, &http.Cookie{Name: k.prefix + string(code), Path: "/", MaxAge: -1})
+	Expire(w, k.prefix+string(code))
 }
 
-// ForgetAll takes every key of this kind from the browser. Its secret would give them again, so that goes
-// too. The keys of other kinds remain if they have their own cookies.
-func (k Kind) ForgetAll(w http.ResponseWriter, r *http.Request) {
-	for _, e := range k.List(r) {
-		k.Drop(w, e.Code)
-	}
-	expired := newCookie(secretName(r), "", clientaddr.Secure(r), http.SameSiteLaxMode)
-	expired.MaxAge = -1
-	http.SetCookie(w, expired)
+// IsOwnersCookie reports whether a cookie holds the key of a room or a class, or the secret that gives such keys.
+func IsOwnersCookie(name string) bool {
+	isSecret := name == secretCookie || name == hostPrefix+secretCookie
+	return isSecret || strings.HasPrefix(name, Rooms.prefix) || strings.HasPrefix(name, Classes.prefix)
+}
+
+// Expire deletes a cookie whose path is /.
+func Expire(w http.ResponseWriter, name string) {
+	http.SetCookie(w, &http.Cookie{Name: name, Path: "/", MaxAge: -1, Secure: strings.HasPrefix(name, hostPrefix)})
 }
 
 // evicted returns the cookies that must make room for another. Derived keys go first, because the browser
@@ -184,13 +184,18 @@ func secretOf(r *http.Request) string {
 	return ""
 }
 
+const (
+	secretCookie = "lockstep-owner"
+	hostPrefix   = "__Host-"
+)
+
 // secretName returns the name of the secret's cookie. Whoever could set that cookie would know the
 // browser's later keys. The prefix __Host- keeps other subdomains from doing so, but needs HTTPS.
 func secretName(r *http.Request) string {
 	if clientaddr.Secure(r) {
-		return "__Host-lockstep-owner"
+		return hostPrefix + secretCookie
 	}
-	return "lockstep-owner"
+	return secretCookie
 }
 
 func newCookie(name, value string, secure bool, sameSite http.SameSite) *http.Cookie {

@@ -111,19 +111,18 @@ func TestAForgottenKeyCannotBeDerived(t *testing.T) {
 	for _, url := range []string{"http://lockstep.test/", "https://lockstep.test/"} {
 		b := newBrowser(url)
 		keys := b.create("NEW", 3)
-		b.visit(func(w http.ResponseWriter, r *http.Request) { Classes.ForgetAll(w, r) })
+		b.visit(func(w http.ResponseWriter, r *http.Request) {
+			for _, c := range r.Cookies() {
+				if IsOwnersCookie(c.Name) {
+					Expire(w, c.Name)
+				}
+			}
+		})
 		for code := range keys {
 			keys[code] = ""
 		}
 		b.wantKeys(t, keys)
 	}
-}
-
-func TestForgettingRoomsKeepsTheClassesThatHaveCookies(t *testing.T) {
-	b := newBrowser("http://lockstep.test/")
-	keys := b.create("NEW", 3)
-	b.visit(func(w http.ResponseWriter, r *http.Request) { Rooms.ForgetAll(w, r) })
-	b.wantKeys(t, keys)
 }
 
 func TestKeysDifferByBrowserKindAndCode(t *testing.T) {

@@ -36,7 +36,11 @@ func (r *Room) join(m *member, request joinRequest, events *push) (refusal, err 
 	var join roomstate.Join
 	err = r.Inspect(m.ctx, func(state *room.Room, _ time.Time) {
 		join.Presenter = state.Owns(request.key)
-		if request.cookie != "" {
+
+		// A projector is anonymous, so it is not counted and cannot vote. The owner's is not counted anyway,
+		// and its name tells [Room.IsPresentedElsewhere] whose it is.
+		isAnonymous := request.cookie == "" || (request.isProjector && !join.Presenter)
+		if !isAnonymous {
 			m.name = state.NameOf(request.cookie)
 			join.Name = m.name[:]
 		}

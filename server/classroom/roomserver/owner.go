@@ -1,6 +1,7 @@
 package roomserver
 
 import (
+	"errors"
 	"net/http"
 	"slices"
 	"time"
@@ -11,14 +12,37 @@ import (
 )
 
 // Owned returns the rooms whose cookies the request's browser holds, newest first. It reveals no
-// other room, so a key that has outlived its room does not count as a wrong code.
-func (rs *Rooms) Owned(request *http.Request) (owned []*Room) {
+// other room, so a key that has outlived its room does not count as a wrong code. After an error, the
+// list lacks the rooms that could not be loaded.
+func (rs *Rooms) Owned(request *http.Request) (owned []*Room, failure error) {
 	for _, entry := range slices.Backward(keyring.Rooms.List(request)) {
-		if r, err := rs.rejoin(request, string(entry.Code)); err == nil && r.OwnedBy(request) {
+		r, err := rs.rejoin(request, string(entry.Code))
+		if err == nil && r.OwnedBy(request) {
 			owned = append(owned, r)
+		} else if err != nil && !errors.Is(err, ErrNoRoom) {
+			failure = err
 		}
 	}
-	return owned
+	return owned, failure
+}
+
+// IsPresentedElsewhere reports whether a browser other than the request's is presenting the room, through
+// any server. It also reports true if the room cannot be read.
+func (r *Room) IsPresentedElsewhere(request *http.Request) bool {
+	elsewhere := true
+	r.Inspect(request.Context(), func(state *room.Room, _ time.Time) {
+		person := state.PersonOf(state.NameOf(clientaddr.PersonID(request)))
+		elsewhere = r.replica.state.HasOtherPresenter(person)
+	})
+	return elsewhere
+}
+
+// End ends the room, as the presenter's page would. The room may have ended already.
+func (r *Room) End() error {
+	if err := r.command(&room.Command{Do: "end"}); !errors.Is(err, room.RoomEnded) {
+		return err
+	}
+	return nil
 }
 
 // DrivenBy reports whether the request comes from the browser that has control of the room.

@@ -65,8 +65,9 @@ func (rs *Rooms) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // joinRequest holds the credentials and position from a handshake. It is discarded after
 // joining.
 type joinRequest struct {
-	cookie string // the person's ID, or ""
-	key    room.Key
+	cookie      string // the person's ID, or ""
+	key         room.Key
+	isProjector bool
 
 	// The last update that a reconnecting page received.
 	epoch string
@@ -81,17 +82,15 @@ type joinRequest struct {
 func parseJoinRequest(r *http.Request, found *Room) joinRequest {
 	query := r.URL.Query()
 	request := joinRequest{
-		cookie:    clientaddr.PersonID(r),
-		epoch:     query.Get("epoch"),
-		keepalive: query.Has("keepalive"),
-		build:     query.Get("build"),
+		cookie:      clientaddr.PersonID(r),
+		isProjector: query.Get("role") == "screen",
+		epoch:       query.Get("epoch"),
+		keepalive:   query.Has("keepalive"),
+		build:       query.Get("build"),
 	}
 	request.seq, _ = strconv.Atoi(query.Get("seq")) // 0 if missing or invalid
 	if found != nil {
 		request.key = keyOf(r, found.code)
-	}
-	if query.Get("role") == "screen" {
-		request.cookie = "" // a projector is anonymous: it is not counted and cannot vote
 	}
 	return request
 }

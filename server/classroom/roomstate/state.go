@@ -95,6 +95,18 @@ func (s *State) RemoteVotes(conn int) int {
 	return 0
 }
 
+// HasOtherPresenter reports whether a page of anyone but the given person has the room's key, or has been
+// given control. A page without a person may be anyone's.
+func (s *State) HasOtherPresenter(person int) bool {
+	for number, c := range s.Conns {
+		isOwnPage := c.Person > 0 && c.Person == person
+		if !isOwnPage && (c.Presenter || s.Room.MemberView(c.who(), number).Driver) {
+			return true
+		}
+	}
+	return false
+}
+
 // Time converts a reading of Redis's clock to the room's clock.
 func (s *State) Time(unixMicro int64) time.Time { return time.UnixMicro(unixMicro).UTC().Add(s.Skew) }
 

@@ -32,6 +32,7 @@ type classView struct {
 	Token      bool // creating a class needs the instructor token
 	Excluded   bool // this browser cannot create a class
 	ByTicket   bool // this browser manages the class without its key
+	HoldsKeys  bool // this browser can sign out
 	HasHostKey bool // the host can replace a lost link
 }
 
@@ -71,7 +72,7 @@ type classData struct {
 	Class *classView
 }
 
-var classTemplate = site.NewPageTemplate[*classData]("class.html", "class/*.html")
+var classTemplate = site.NewPageTemplate[*classData]("class.html", "class/*.html", "sign-out-link.html")
 
 func (p *classPages) register(mux *http.ServeMux) {
 	mux.HandleFunc("GET /c/{code}", p.redirectShortLink)
@@ -111,6 +112,7 @@ func (p *classPages) show(w http.ResponseWriter, r *http.Request, status int, co
 	v.Main = "class"
 	v.LoadsProgress = true
 	v.ChecksProxy = true
+	v.EndsAtSignOut = true
 	v.Title = v.Say("site.class.title") + " · Lockstep"
 	if content.Class.Title != "" {
 		v.Title = content.Class.Title + " · " + v.Title
@@ -119,6 +121,7 @@ func (p *classPages) show(w http.ResponseWriter, r *http.Request, status int, co
 	content.Token = p.gate.asksToken(r)
 	content.Excluded = p.gate.excludes(r)
 	content.ByTicket = p.gate.managesAll(p.classes, r)
+	content.HoldsKeys = holdsKeys(r)
 	content.HasHostKey = p.hostKey != nil
 	if content.Page == "index" {
 		content.Taught = p.gate.taughtClasses(p.classes, r)

@@ -55,12 +55,19 @@ func (g *instructorGate) managesAll(service *classes.Service, r *http.Request) b
 // taughtClasses returns the classes whose cookies the browser has, or all if it needs none. It omits any
 // that cannot be read. service may be nil.
 func (g *instructorGate) taughtClasses(service *classes.Service, r *http.Request) (list []*classes.Managed) {
-	if service == nil {
-		return nil
-	}
-	if g.managesAll(service, r) {
+	if service != nil && g.managesAll(service, r) {
 		list, _ = service.ManageAll(r.Context())
-		return list
+	} else {
+		list, _ = ownedClasses(service, r)
+	}
+	return list
+}
+
+// ownedClasses returns the classes whose cookies the browser has. After an error, the list lacks those
+// that could not be read. service may be nil.
+func ownedClasses(service *classes.Service, r *http.Request) (list []*classes.Managed, failure error) {
+	if service == nil {
+		return nil, nil
 	}
 
 	for _, entry := range keyring.Classes.List(r) {
@@ -68,11 +75,19 @@ func (g *instructorGate) taughtClasses(service *classes.Service, r *http.Request
 		if err != nil {
 			continue
 		}
-		if class, err := service.Manage(r.Context(), code, entry.Key); err == nil {
+		class, err := service.Manage(r.Context(), code, entry.Key)
+		if err == nil {
 			list = append(list, class)
+		} else if !errors.Is(err, classes.BadKey) {
+			failure = err
 		}
 	}
-	return list
+	return list, failure
+}
+
+// instructorLink returns the address that opens a class's results in any browser.
+func instructorLink(root, lang string, code room.Code, key string) string {
+	return root + lang + "/class/" + string(code) + "/table#key=" + key
 }
 
 // instructorRequest is a request that may manage a class.
@@ -154,10 +169,6 @@ func (p *classPages) manage(w http.ResponseWriter, r instructorRequest) error {
 			return err
 		}
 		keyring.Classes.Drop(w, r.class.Code)
-		site.SeeOther(w, "../../class")
-	case "forget":
-		keyring.Classes.Drop(w, r.class.Code)
-		signOut(w, r.Request) // this also takes the secret that gives the class's key
 		site.SeeOther(w, "../../class")
 	default:
 		p.errors.Serve(w, r.Request, http.StatusBadRequest)

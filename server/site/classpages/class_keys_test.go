@@ -74,18 +74,6 @@ func TestABrowserKeepsItsOldestClassAndRoom(t *testing.T) {
 	}
 }
 
-func TestForgettingAClassLocksTheBrowserOut(t *testing.T) {
-	owner := newVisitor(newSchool(t))
-	forgotten, kept := owner.createClass(), owner.createClass()
-	owner.do("POST", forgotten+"table", url.Values{"do": {"forget"}})
-
-	for class, want := range map[string]int{forgotten: http.StatusForbidden, kept: http.StatusOK} {
-		if got := owner.do("GET", class+"results.csv", nil).StatusCode; got != want {
-			t.Errorf("%s has status %d, want %d", class, got, want)
-		}
-	}
-}
-
 func TestAServerThatKeepsNothingOffersNoClasses(t *testing.T) {
 	c := withClasses(t, newRoomSite(t, "").site.config)
 	c.InMemory = true

@@ -33,7 +33,7 @@ func dropMembership(w http.ResponseWriter, r *http.Request, token string) {
 		}
 		keyring.Members.Drop(w, c.Code)
 		if len(cookies) == 1 {
-			expireCookie(w, joinedCookie)
+			keyring.Expire(w, joinedCookie)
 		}
 	}
 }
@@ -43,7 +43,7 @@ func dropMemberships(w http.ResponseWriter, r *http.Request) {
 	for _, c := range keyring.Members.List(r) {
 		keyring.Members.Drop(w, c.Code)
 	}
-	expireCookie(w, joinedCookie)
+	keyring.Expire(w, joinedCookie)
 }
 
 // restore returns the memberships in the browser's cookies.
@@ -51,7 +51,7 @@ func (a *learnerAPI) restore(w http.ResponseWriter, r *http.Request) (any, error
 	list := []membership{} // encodes as [] rather than null
 	cookies := keyring.Members.List(r)
 	if len(cookies) == 0 {
-		expireCookie(w, joinedCookie)
+		keyring.Expire(w, joinedCookie)
 	}
 	for _, c := range cookies {
 		member, err := a.member(r, classes.Credential{Token: c.Key})
@@ -67,8 +67,4 @@ func (a *learnerAPI) restore(w http.ResponseWriter, r *http.Request) (any, error
 		}
 	}
 	return map[string]any{"memberships": list}, nil
-}
-
-func expireCookie(w http.ResponseWriter, name string) {
-	http.SetCookie(w, &http.Cookie{Name: name, Path: "/", MaxAge: -1})
 }

@@ -117,7 +117,7 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 		Unreachable: p.layout.UnreachableNotice(p.phrases[lang], root),
 	}
 	if r.key != "" {
-		table.KeyLink = root + lang + "/class/" + code + "/table#key=" + r.key
+		table.KeyLink = instructorLink(root, lang, r.class.Code, r.key)
 		table.HasNewLink = r.URL.Query().Has(newLinkQuery)
 	}
 	p.show(w, r.Request, http.StatusOK, &classView{Page: "table", Class: r.class.Class, Table: table})

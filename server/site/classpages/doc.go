@@ -1,6 +1,7 @@
 // Package classpages serves the pages and APIs of the classroom:
 //
 //	[/{lang}]/teach         the talks; /{lang}/teach/own asks for the token that shows the private ones
+//	/{lang}/teach/sign-out  lists what the browser has keys to, and then takes those keys
 //	/{lang}/room[/{code}]   rooms, in which a presenter leads an audience; /r is the short link
 //	/{lang}/class[/{code}]  classes, which collect learners' results; /c is the short link
 //	/{lang}/classwork/...   the API with which a learner joins a class and reports to it

@@ -18,7 +18,17 @@ func Register(mux *http.ServeMux, c *site.Config, shared site.Shared) site.TalkG
 	content := newRoomContent(c, shared)
 
 	inRooms, loader := roomFeatures(c, shared, content)
-	for _, f := range slices.Concat(inRooms, classFeatures(c, shared, content, loader)) {
+	features := slices.Concat(inRooms, classFeatures(c, shared, content, loader))
+	features = append(features, &signOutPage{
+		rooms:   c.Rooms,
+		classes: c.KeptClasses(),
+		content: content,
+		isTeach: c.Laptop != nil,
+		layout:  shared.Layout,
+		errors:  shared.Errors,
+		log:     c.Log,
+	})
+	for _, f := range features {
 		f.register(mux)
 	}
 	return content.private

@@ -110,6 +110,7 @@ func (f *joinForms) serveJoin(w http.ResponseWriter, r *http.Request, typed stri
 
 	v := &joinData{View: f.layout.View(lang, rest)}
 	v.PublicURL = strings.TrimSuffix(f.layout.RootURL(r), "/")
+	v.EndsAtSignOut = r.PostForm.Has("token") || r.PostForm.Has("key")
 	v.Join = &joinView{
 		Title:   v.Say("room.enter"),
 		About:   v.Say("room.lede"),
@@ -125,6 +126,7 @@ func (f *joinForms) serveJoin(w http.ResponseWriter, r *http.Request, typed stri
 // an error message, or "" for none.
 func (f *joinForms) serveKeyForm(v *roomRequest, status int, problem string) {
 	page := &joinData{View: f.layout.View(v.lang, "room/"+string(v.code)+"/drive")}
+	page.EndsAtSignOut = true
 	page.Join = &joinView{
 		Title:   page.Say("room.claim"),
 		About:   page.Say("room.claim.about"),
@@ -152,6 +154,7 @@ func (f *joinForms) serveRefusal(w http.ResponseWriter, r *http.Request, err err
 	}
 
 	v := &joinData{View: f.layout.View(lang, rest)}
+	v.EndsAtSignOut = true
 	v.Join = &joinView{Title: v.Say(page.phrase), About: v.Say(page.phrase + ".about")}
 	if refusal, ok := errors.AsType[classes.Refusal](err); ok {
 		v.Join.Problem = v.Say("site.class.error." + string(refusal))

@@ -44,10 +44,15 @@ func (rp *roomPages) register(mux *http.ServeMux) {
 
 // serveViewer serves the audience's page, which is the same for every viewer of a room.
 func (rp *roomPages) serveViewer(v *roomRequest) {
+	identifyBrowser(v)
+	rp.serveShared(v, roleViewer)
+}
+
+// identifyBrowser gives a browser its person cookie, before its page connects to the room.
+func identifyBrowser(v *roomRequest) {
 	if clientaddr.PersonID(v.r) == "" {
 		http.SetCookie(v.w, clientaddr.NewPersonCookie(clientaddr.Secure(v.r)))
 	}
-	rp.serveShared(v, roleViewer)
 }
 
 // serveScreen serves the projector's page. Only the owner's has controls.
@@ -100,6 +105,7 @@ func (rp *roomPages) serveError(v *roomRequest, err error) {
 
 // serveOwnerPage serves an uncached room page with the owner's controls.
 func (rp *roomPages) serveOwnerPage(v *roomRequest, role string) {
+	identifyBrowser(v)
 	root := rp.layout.RootURL(v.r)
 	result, err := rp.views.build(v.r.Context(), v, role, root)
 	if err != nil {

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"lockstep/server/classroom/keyring"
+	"lockstep/server/classroom/room"
+	"lockstep/server/site"
 	"lockstep/web/playground/shop"
 	"lockstep/web/text/phrase"
 )
@@ -36,7 +38,12 @@ func (rp *roomPages) addPresenterControls(v *roomRequest, page *roomData) {
 	x.Retention = rp.retention(v, page.Phrases)
 	x.Options = []string{"1", "2", "3", "4", "5", "6"} // package room allows up to six options
 	x.LinkRoot = rp.layout.RootURL(v.r)
-	x.KeyLink = x.LinkRoot + v.lang + "/room/" + x.Code + "/drive#key=" + keyring.Rooms.Key(v.r, v.code)
+	x.KeyLink = presenterLink(x.LinkRoot, v.r, v.code)
+}
+
+// presenterLink returns the address that opens a room of the request's browser in any other.
+func presenterLink(root string, r *http.Request, code room.Code) string {
+	return root + site.LangOf(r) + "/room/" + string(code) + "/drive#key=" + keyring.Rooms.Key(r, code)
 }
 
 // retention returns the notice of when the room will be deleted. An open room shows the

@@ -36,6 +36,7 @@ func (b *roomViewBuilder) build(ctx context.Context, req *roomRequest, role, roo
 	if err != nil {
 		return nil, err
 	}
+	page.EndsAtSignOut = true // even the audience's page has control in the owner's browser
 	view := page.Room
 
 	view.Scenes = b.listScenes(req)

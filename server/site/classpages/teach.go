@@ -5,11 +5,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"time"
 
 	"lockstep/server/classroom/classes"
-	"lockstep/server/classroom/room"
-	"lockstep/server/classroom/roomserver"
 	"lockstep/server/classroom/teachmode"
 	"lockstep/server/course/deck"
 	"lockstep/server/course/demolist"
@@ -38,12 +35,12 @@ type teachPage struct {
 type teachView struct {
 	Talks   []talkCard
 	Lessons []topicChoice
-	Rooms   []openRoom // those that this browser has opened
+	Rooms   []ownedRoom // the open ones whose keys this browser holds
 	Classes []*classes.Managed
 	Class   string // the code of the selected one
 
 	HidesTalks bool // the server has private talks, which this browser may not see
-	IsSignedIn bool
+	HoldsKeys  bool
 
 	Demos   string                // the key of the phrase that says whether this browser can present, and start live demos
 	Network *networkView          // only for the ticket's browser
@@ -85,11 +82,6 @@ type talkItem struct {
 	Live  bool
 }
 
-type openRoom struct {
-	Code  room.Code
-	Title string
-}
-
 type networkView struct {
 	URL, Former   string // see [teachmode.Network]
 	Port          uint16
@@ -111,7 +103,7 @@ type teachData struct {
 	Teach *teachView
 }
 
-var teachTemplate = site.NewPageTemplate[*teachData]("teach.html")
+var teachTemplate = site.NewPageTemplate[*teachData]("teach.html", "sign-out-link.html")
 
 func (p *teachPage) register(mux *http.ServeMux) {
 	mux.HandleFunc("GET /teach", func(w http.ResponseWriter, r *http.Request) {
@@ -122,7 +114,6 @@ func (p *teachPage) register(mux *http.ServeMux) {
 		mux.HandleFunc("GET /"+lang+"/teach", p.serve)
 		mux.HandleFunc("GET /"+lang+"/teach/own", p.serveOwn)
 		mux.HandleFunc("POST /"+lang+"/teach/own", p.serveOwn)
-		mux.HandleFunc("POST /"+lang+"/teach/sign-out", serveSignOut)
 		if p.laptop != nil {
 			mux.HandleFunc("POST /"+lang+"/teach", p.serveForm)
 		}
@@ -135,7 +126,7 @@ func (p *teachPage) serve(w http.ResponseWriter, r *http.Request) {
 		Lessons: presentableLessons(p.content.course, lang), Rooms: p.openRooms(r), Classes: p.gate.taughtClasses(p.classes, r),
 		Class: r.FormValue("class"), Demos: p.demoStatus(r), Ticket: p.laptop != nil,
 	}
-	x.IsSignedIn = p.gate.isSignedIn(r)
+	x.HoldsKeys = holdsKeys(r)
 	for _, t := range p.content.talks {
 		if !t.BuiltIn && !p.gate.showsPrivateTalks(r) {
 			x.HidesTalks = true
@@ -152,6 +143,7 @@ func (p *teachPage) serve(w http.ResponseWriter, r *http.Request) {
 	}
 	v := p.layout.View(lang, "teach")
 	v.Main, v.Title = "teach", v.Say("site.teach")+" · Lockstep"
+	v.EndsAtSignOut = true
 	teachTemplate.ServeUncached(w, &teachData{v, x}, http.StatusOK)
 }
 
@@ -173,11 +165,6 @@ func (p *teachPage) serveOwn(w http.ResponseWriter, r *http.Request) {
 		list += "?class=" + url.QueryEscape(class)
 	}
 	site.SeeOther(w, list)
-}
-
-func serveSignOut(w http.ResponseWriter, r *http.Request) {
-	signOut(w, r)
-	site.SeeOther(w, "../teach")
 }
 
 // serveForm redeems a ticket, or sets the address for phones.
@@ -243,29 +230,10 @@ func (p *teachPage) card(lang string, t *talks.Talk) (card talkCard, ok bool) {
 	return card, true
 }
 
-// openRooms returns the browser's own rooms that have not ended.
-func (p *teachPage) openRooms(r *http.Request) (list []openRoom) {
-	all, ok := p.rooms.(*roomserver.Rooms)
-	if !ok {
-		return nil
-	}
-	for _, owned := range all.Owned(r) {
-		var scene *room.Scene
-		err := owned.Inspect(r.Context(), func(state *room.Room, now time.Time) {
-			if s := state.State(now); !state.HasEnded() {
-				scene = new(s.Scenes[s.Topic])
-			}
-		})
-		if err != nil || scene == nil {
-			continue
-		}
-		if l, ok := p.content.course.Lesson(site.LangOf(r), scene.Lesson); ok {
-			list = append(list, openRoom{owned.Code(), l.Title})
-		} else {
-			list = append(list, openRoom{owned.Code(), p.content.sceneTitle(site.LangOf(r), scene)})
-		}
-	}
-	return list
+// openRooms returns the browser's own rooms that have not ended. It omits any that cannot be read.
+func (p *teachPage) openRooms(r *http.Request) []ownedRoom {
+	owned, _ := ownedRooms(p.rooms, p.content, r)
+	return slices.DeleteFunc(owned, func(o ownedRoom) bool { return o.HasEnded })
 }
 
 // hasSlides reports whether a talk's choice includes any of a lesson's slides.

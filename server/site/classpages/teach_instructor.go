@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"lockstep/server/classroom/classes"
-	"lockstep/server/classroom/keyring"
 	"lockstep/server/classroom/roomserver"
 	"lockstep/server/classroom/teachmode"
 	"lockstep/server/connections/clientaddr"
@@ -94,23 +93,9 @@ func (g *instructorGate) hasEnteredToken(r *http.Request) bool {
 	return err == nil && time.Since(time.Unix(entered, 0)) < signInLife
 }
 
-// isSignedIn reports whether the browser has entered the token or redeemed a ticket.
-func (g *instructorGate) isSignedIn(r *http.Request) bool {
-	return g.hasTicket(r) || g.hasEnteredToken(r)
-}
-
-// signOut takes from a browser whatever opens a private talk. That includes the keys of its rooms,
-// because a presenter's page has the notes.
-func signOut(w http.ResponseWriter, r *http.Request) {
-	for _, name := range []string{instructorCookie, demoKeyCookie} {
-		http.SetCookie(w, &http.Cookie{Name: name, Path: "/", MaxAge: -1})
-	}
-	keyring.Rooms.ForgetAll(w, r)
-}
-
 // asksToken reports whether the browser must give the instructor token.
 func (g *instructorGate) asksToken(r *http.Request) bool {
-	return g.hasToken() && !g.isSignedIn(r)
+	return g.hasToken() && !g.hasTicket(r) && !g.hasEnteredToken(r)
 }
 
 // excludes reports whether the browser is refused, whatever token it gives.

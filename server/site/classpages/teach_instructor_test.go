@@ -64,7 +64,7 @@ func TestTeachAdmitsAnotherDeviceWithTheToken(t *testing.T) {
 		if page := readBody(t, s.send(phone, c.path, c.form)); !strings.Contains(page, `name="token"`) {
 			t.Errorf("%s: a phone is not asked for the token", c.name)
 		}
-		for token, want := range map[string]int{"guess": http.StatusForbidden, "sesame": c.status} {
+		for token, want := range map[string]int{"guess": http.StatusForbidden, "sesame": http.StatusSeeOther} {
 			form := url.Values{"token": {token}}
 			maps.Copy(form, c.form)
 			if r := s.send(phone, c.path, form); r.StatusCode != want {
@@ -129,7 +129,7 @@ func TestAHostedServerWithATokenKeepsOwnTalksPrivate(t *testing.T) {
 	c := ownTalkConfig(t)
 	c.Token = "sesame"
 	s := roomSite{t, buildSite(t, c)}
-	for token, want := range map[string]int{"": http.StatusForbidden, "guess": http.StatusForbidden, "sesame": http.StatusOK} {
+	for token, want := range map[string]int{"": http.StatusForbidden, "guess": http.StatusForbidden, "sesame": http.StatusSeeOther} {
 		if got := s.do("POST", "/en/lesson/w", url.Values{"token": {token}}).StatusCode; got != want {
 			t.Errorf("with the token %q: status %d, want %d", token, got, want)
 		}
@@ -160,8 +160,8 @@ func TestABrowserEntersTheTokenOnce(t *testing.T) {
 			if next.name == first.name { // the site has space for one class
 				continue
 			}
-			if got := s.do("POST", next.path, next.form, cookies[i]).StatusCode; got != next.status {
-				t.Errorf("to %s after the first request: status %d, want %d", next.name, got, next.status)
+			if got := s.do("POST", next.path, next.form, cookies[i]).StatusCode; got != http.StatusSeeOther {
+				t.Errorf("to %s after the first request: status %d, want 303", next.name, got)
 			}
 		}
 		if strings.Contains(readBody(t, s.do("GET", "/en/class", nil, cookies[i])), `name="token"`) {

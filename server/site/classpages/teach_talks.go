@@ -2,6 +2,7 @@ package classpages
 
 import (
 	"net/http"
+	"net/url"
 	"slices"
 
 	"lockstep/server/classroom/room"
@@ -70,17 +71,36 @@ func (p *privateTalks) showsNotesOf(talk *talks.Talk) bool {
 // TakesToken reports whether a talk's page accepts a form with the instructor token.
 func (p *privateTalks) TakesToken() bool { return p.gate.hasToken() }
 
-// Admit reports whether a request may see any part of a lesson, and otherwise responds with the refusal.
-func (p *privateTalks) Admit(w http.ResponseWriter, r *http.Request, slug string) bool {
+// Guard passes a request to next if it may see a lesson, and otherwise responds with the refusal.
+func (p *privateTalks) Guard(w http.ResponseWriter, r *http.Request, slug string, next http.Handler) {
 	if !p.isPrivateFile(site.LangOf(r), slug) {
-		return true
+		next.ServeHTTP(w, r)
+		return
 	}
 
 	r.Body = http.MaxBytesReader(w, r.Body, maxKeyForm)
 	r.ParseForm() // an unreadable form has no token
 	_, err := p.gate.admitToTalk(w, r)
-	if err != nil {
+	switch {
+	case err != nil:
 		p.forms.serveRefusal(w, r, err, instructorPage{target: "lesson/" + slug, phrase: "site.teach.private"})
+	case r.Method == http.MethodPost:
+		site.SeeOther(w, url.PathEscape(slug)) // or the browser's history would keep the form, and could send it again
+	default:
+		next.ServeHTTP(unstoredResponse{w}, r)
 	}
-	return err == nil
+}
+
+// An unstoredResponse keeps browsers from storing it, whatever its handler allows. Back shows a stored
+// response without asking the server.
+type unstoredResponse struct{ http.ResponseWriter }
+
+func (w unstoredResponse) WriteHeader(status int) {
+	w.Header().Set("Cache-Control", "no-store")
+	w.ResponseWriter.WriteHeader(status)
+}
+
+func (w unstoredResponse) Write(b []byte) (int, error) {
+	w.Header().Set("Cache-Control", "no-store") // the first write sends the header, if nothing has yet
+	return w.ResponseWriter.Write(b)
 }

@@ -1,6 +1,6 @@
 // A learner's page of a class: joining, leaving, and continuing a membership from another device.
 import { byId } from "../../lib/dom.js";
-import { takeFromLink } from "./link.js";
+import { takeFromLink } from "../../lib/link.js";
 
 const { choose, classes } = lockstepProgress;
 const roomPollInterval = 5_000;

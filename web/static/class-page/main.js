@@ -1,8 +1,8 @@
 // Starts the page of a class that data-page names. The instructor's table also has class-table.js.
 import { byId, create } from "../../lib/dom.js";
+import { dropKeysFromAddress, takeFromLink } from "../../lib/link.js";
 import { membershipsKey } from "../../lib/saved.js";
 import { startJoin } from "./join.js";
-import { takeFromLink } from "./link.js";
 
 const { classes } = lockstepProgress;
 const settings = /** @type {Record<string, string>} */ (byId("class").dataset);
@@ -43,7 +43,7 @@ const starters = {
   index: startIndex,
   join: () => startJoin(settings),
   key: startKey,
-  table: () => takeFromLink("key"), // the key must not stay in the address
+  table: dropKeysFromAddress,
 };
 
 const privateLink = /** @type {HTMLInputElement | null} */ (byId("class-link"));

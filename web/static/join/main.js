@@ -1,4 +1,5 @@
 // Scripts of the pages that lead into a room: the presenter key form and the "reconnecting" page.
+import { takeFromLink } from "../../lib/link.js";
 
 const retryMs = 2_000;
 const timeoutMs = 10_000;
@@ -9,9 +10,8 @@ const timeoutMs = 10_000;
  * @param {HTMLInputElement} field
  */
 const fillKey = (field) => {
-  const key = new URLSearchParams(location.hash.slice(1)).get("key");
+  const key = takeFromLink("key");
   if (!key) return;
-  history.replaceState(null, "", location.pathname);
   field.value = key;
   document.querySelector("[data-room-key-there]")?.removeAttribute("hidden");
   field.form?.querySelector("button")?.focus();

@@ -2,6 +2,7 @@
 import "./start.js";
 import "./visibility.js";
 import "./rounds.js";
+import "./sign-out.js";
 import { supplyPopovers } from "./popover.js";
 
 supplyPopovers();

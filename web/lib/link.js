@@ -9,3 +9,12 @@ export function takeFromLink(name) {
   if (value) history.replaceState(null, "", location.pathname);
   return value;
 }
+
+/**
+ * Keeps a saved link's key out of the history of a page that does not need it, because its browser has
+ * the key already. After signing out, that entry would open the page again.
+ */
+export function dropKeysFromAddress() {
+  takeFromLink("key");
+  addEventListener("hashchange", () => takeFromLink("key"));
+}
