@@ -40,6 +40,7 @@ type console struct {
 
 	question question
 	place    paste.Place // where the last paste has ended
+	selected string      // the node at the prompt when the visitor last sent a text or chose one
 	session  string      // the server of the last pasted session; see terminal.session
 
 	queue    []typedCommand // typed, but not yet part of the run
@@ -49,11 +50,12 @@ type console struct {
 	heldBy *run.Action // the WAIT whose reply the queue waits for, or nil; see holdForWait
 	playOn bool        // a command was just typed or sent, so a paused run may move on to that reply
 
-	sleep   *sleep     // that the queue waits for, or nil
-	wokeAt  trace.Time // the end of the last sleep
-	stopped stoppedPaste
+	sleep  *sleep     // that the queue waits for, or nil
+	wokeAt trace.Time // the end of the last sleep
 
-	returned []string // the lines that were returned to the prompt since the last command
+	held      paste.Source // the waiting lines that were returned to the prompt; see hold
+	stoppedAt string       // the notice of the stop that has returned them, or ""
+	returned  []string     // the lines that were returned to the prompt since the last command
 
 	message     string // see tell
 	messageLink string // the run that it is about
@@ -64,8 +66,9 @@ type typedCommand struct {
 	paste.Command
 	selected string
 	notes    pasteNotes
-	pasted   bool   // its text has several lines
-	stopsFor string // the shell's line at which its paste stops before it, or ""
+	pasted   bool // its text has several lines
+
+	stop *paste.Stop // if it is not nil, there is no command, and the paste stops here
 }
 
 // promptTargets maps the names in the log's prompts to their targets. The English "all" works in any language.
@@ -96,11 +99,9 @@ func (c *console) submit(node, text string) {
 	c.question = question{}
 	lines := trimmedLines(text)
 	c.returned = slices.DeleteFunc(c.returned, func(line string) bool { return slices.Contains(lines, line) })
-	if c.continueStopped(text) {
-		return
-	}
+	c.stoppedAt = ""
 
-	p, mistake := paste.Read(text, c.cluster(), c.place)
+	p, mistake := c.held.Reread(text, c.cluster(), c.place)
 	if problem := c.describeProblem(p, mistake, text); problem != "" {
 		c.refuse(text, problem)
 		return
@@ -110,11 +111,14 @@ func (c *console) submit(node, text string) {
 		return
 	}
 
+	pasted := len(lines) > 1 || text == c.held.Text
+	c.held = paste.Source{}
+	p, stop := p.CutBefore(c.lastDependentLine(p, node))
 	c.place = p.Place
 	c.followSession(node, p.OpenSession)
 	switch {
-	case len(p.Commands) > 0:
-		c.enqueue(c.typedCommands(p, node, len(lines) > 1))
+	case len(p.Commands) > 0, stop != nil:
+		c.enqueue(c.typedCommands(p, stop, node, pasted))
 	case p.OpenSession != "":
 		c.openSession(p, text)
 	default:
@@ -122,14 +126,16 @@ func (c *console) submit(node, text string) {
 	}
 }
 
-// typedCommands returns the commands of p with their notes. selected is the node at the prompt.
-func (c *console) typedCommands(p paste.Paste, selected string, pasted bool) (commands []typedCommand) {
+// typedCommands returns the commands of p with their notes, and then its stop, if any. selected is the node at the prompt.
+func (c *console) typedCommands(p paste.Paste, stop *paste.Stop, selected string, pasted bool) (commands []typedCommand) {
 	for _, command := range p.Commands {
 		notes := pasteNotes{printed: command.Printed}
 		commands = append(commands, typedCommand{Command: command, selected: selected, notes: notes, pasted: pasted})
 	}
+	if stop != nil {
+		commands = append(commands, typedCommand{Command: paste.Command{Line: stop.Row}, selected: selected, stop: stop})
+	}
 	c.annotate(commands, p.Omissions)
-	c.markStops(commands)
 	return commands
 }
 
@@ -155,39 +161,6 @@ func (c *console) refuse(text, problem string) {
 
 // tell shows a message until the next command, or until the run changes.
 func (c *console) tell(message string) { c.message, c.messageLink = message, c.playback.shown.link }
-
-// unanswered returns the commands that have no reply yet, one per line. They get their nodes' prompts
-// if any of them names a node, or would read as prose without one.
-func (c *console) unanswered() string {
-	commands := c.queue
-	if c.sent != nil {
-		commands = append([]typedCommand{*c.sent}, c.queue...)
-	}
-	needsPrompt := func(command typedCommand) bool {
-		return command.Node != "" || (!command.IsSleep && paste.NeedsPrompt(rediscli.Command(command.Args...)))
-	}
-	return c.commandLines(commands, slices.ContainsFunc(commands, needsPrompt))
-}
-
-func (c *console) commandLines(commands []typedCommand, withPrompts bool) string {
-	var lines []string
-	for _, command := range commands {
-		line := rediscli.Command(command.Args...)
-		if withPrompts && !command.IsSleep {
-			line = promptName(c.phrases, cmp.Or(c.promptTargets()[command.Node], command.selected, "redis")) + "> " + line
-		}
-		lines = append(lines, line)
-	}
-	return strings.Join(lines, "\n")
-}
-
-// abandon returns the unanswered commands, if any, to the prompt.
-func (c *console) abandon(problem string) {
-	if text := c.unanswered(); text != "" {
-		c.refuse(text, problem)
-		c.sent, c.queue = nil, nil
-	}
-}
 
 // update runs in every frame.
 func (c *console) update() {
@@ -229,7 +202,7 @@ func (c *console) sendQueued() {
 		if c.heldBy != nil || c.holdForSleep() || len(c.queue) == 0 {
 			return
 		}
-		if c.queue[0].stopsFor != "" {
+		if c.queue[0].stop != nil {
 			c.stop()
 			return
 		}
@@ -394,7 +367,12 @@ func (c *console) notice() string {
 	if awaited == nil {
 		awaited = c.playback.shown
 	}
-	switch waiting := c.unanswered(); {
+	waiting := c.unanswered()
+	if c.sent == nil && len(c.queue) > 0 && c.queue[0].stop != nil { // its shell line will not run
+		waiting = ""
+	}
+
+	switch {
 	case c.message != "":
 		return c.message
 	case waiting != "" && c.cache.stalled(awaited):
@@ -403,8 +381,8 @@ func (c *console) notice() string {
 		return c.phrases.Say("viewer.console.held", "command", clip(waiting))
 	case waiting != "" && c.sleep != nil && c.sent == nil:
 		return c.phrases.Say("viewer.console.asleep", "command", clip(waiting))
-	case c.stopped.line != "":
-		return c.phrases.Say("viewer.paste.stopped", "text", clip(c.stopped.line))
+	case c.stoppedAt != "":
+		return c.stoppedAt
 	case c.playback.shown.link == c.sentLink && c.playback.shown.endsWithFreeWrite():
 		return c.phrases.Say("viewer.challenge.free")
 	}

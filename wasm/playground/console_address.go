@@ -19,7 +19,7 @@ type question struct {
 
 	// The paste that then runs, or "" if the question changes an earlier answer.
 	text       string
-	transcript []string // see paste.Paste
+	transcript []string // see paste.Source.Transcript
 	selected   string
 }
 
@@ -93,7 +93,7 @@ func (c *console) ask(p paste.Paste, selected, text string) {
 	}
 
 	c.message = ""
-	c.question = question{text: text, transcript: p.Transcript, selected: selected}
+	c.question = question{text: text, transcript: c.transcribe(p.Source, selected), selected: selected}
 	isFree := len(l.redisNodes()) == 1 && c.freeNodes() == 1
 	for _, server := range p.Unknown {
 		if isFree && !server.MayBeSentinel && !isNodeName(server.Name) {

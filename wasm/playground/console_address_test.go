@@ -100,6 +100,31 @@ func TestNothingRunsUntilTheLastChoice(t *testing.T) {
 	r.wantLogEnd("n1> SET foo bar", "OK")
 }
 
+func TestUsualPortsAreSuggested(t *testing.T) {
+	for _, tt := range []struct{ name, addresses, want, left string }{
+		{"the usual ports", "localhost:26379 localhost:6379 localhost:6380", "s1 :26379 n1 :6379 n2 :6380", ""},
+		{"another host", "a:6380 a:6379", "n2 a:6380 n1 a:6379", ""},
+		{"another port", "localhost:6379 localhost:7000", "", "127.0.0.1:7000"},
+		{"containers", "replica:6379 master:6379 s:26379", "", "replica:6379 master:6379"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			r := newCluster(t, "try-sentinel", "")
+			r.enter("n1", strings.ReplaceAll(tt.addresses+" ", " ", "> PING\n"))
+			r.wantLog()
+			r.press("console-suggested", "")
+			r.wantAddresses(tt.want)
+
+			var left []string
+			for _, server := range r.s.console.question.unanswered() {
+				left = append(left, server.Name)
+			}
+			if got := strings.Join(left, " "); got != tt.left {
+				t.Errorf("%q have no choice, want %q", got, tt.left)
+			}
+		})
+	}
+}
+
 func TestSessionInAContainerLastsAcrossPastes(t *testing.T) {
 	r := newCluster(t, "try-sentinel", "")
 	r.pasteWith("docker exec -it redis-master redis-cli", "n1")

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/sim/trace"
 	"lockstep/wasm/playground/paste"
+	"lockstep/web/playground/runtree"
 )
 
 // The empty cluster that has most nodes.
@@ -17,14 +18,17 @@ const (
 // addressList returns the answers, each as a button that asks again.
 func (c *console) addressList() (h html) {
 	for i, a := range c.addresses() {
-		node := c.playback.shown.nodeOf(a)
-		if node == paste.Sentinel {
-			node = c.phrases.Say("viewer.address.role.sentinel")
-		}
 		h.write(`<button type="button" data-do="console-address" data-arg="%" title="%"><b>%</b> %</button> `,
-			strconv.Itoa(i), c.phrases.Say("viewer.address.change"), node, clipTo(paste.ShortAddress(a.Name), maxQuotedLine))
+			strconv.Itoa(i), c.phrases.Say("viewer.address.change"), c.nodeName(a), clipTo(paste.ShortAddress(a.Name), maxQuotedLine))
 	}
 	return h
+}
+
+func (c *console) nodeName(a runtree.Address) string {
+	if node := c.playback.shown.nodeOf(a); node != paste.Sentinel {
+		return node
+	}
+	return c.phrases.Say("viewer.address.role.sentinel")
 }
 
 // questionMarkup returns the open question, with a row of buttons for each name.
@@ -46,12 +50,21 @@ func (c *console) questionMarkup() (h html) {
 		h.write(`<a href="%" target="%">%</a>`, address, target, c.phrases.Say("viewer.address.more"))
 	}
 
+	suggestions := c.suggestions()
+	if len(suggestions) > 0 {
+		h.write(`<button class="btn suggested" type="button" data-do="console-suggested">%</button>`, c.describeSuggestions(suggestions))
+	}
+
 	for row, server := range q.servers {
 		h.write(`<fieldset tabindex="-1" aria-describedby="console-question"><legend>%</legend>`, clipTo(server.Name, maxQuotedLine))
 		for i, answer := range l.possibleAnswers() {
 			answer.Name = server.Name
-			h.write(`<button class="btn" type="button" data-do="console-choose" data-arg="% %" aria-pressed="%">%</button>`,
-				strconv.Itoa(row), strconv.Itoa(i), strconv.FormatBool(slices.Contains(q.choices, answer)), c.answerLabel(l.nodeOf(answer)))
+			class := "btn"
+			if slices.Contains(suggestions, answer) {
+				class = "btn suggested"
+			}
+			h.write(`<button class="%" type="button" data-do="console-choose" data-arg="% %" aria-pressed="%">%</button>`,
+				class, strconv.Itoa(row), strconv.Itoa(i), strconv.FormatBool(slices.Contains(q.choices, answer)), c.answerLabel(l.nodeOf(answer)))
 		}
 		h.write(`</fieldset>`)
 	}

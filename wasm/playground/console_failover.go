@@ -6,6 +6,8 @@ import (
 	"lockstep/sim/analysis/belief"
 	"lockstep/sim/redis/resp"
 	"lockstep/sim/trace"
+	"lockstep/web/playback/keyevents"
+	"lockstep/web/playback/pacing"
 )
 
 // announcementDelay is the time from a sentinel's REPLICAOF NO ONE until the sentinels name the new primary. The
@@ -65,7 +67,7 @@ func ordersPromotion(e *trace.Event) bool {
 }
 
 // readPromotionOrder tells of a failover back to a former primary that was never demoted. Its role does not
-// change, so the trace has no promotion, and the captions have no takeover.
+// change, so the trace has no promotion, and the captions have a takeover only if the sentinels have voted.
 func (r *logReader) readPromotionOrder(e *trace.Event) {
 	if ordersPromotion(e) {
 		r.order = e
@@ -79,6 +81,9 @@ func (r *logReader) readPromotionOrder(e *trace.Event) {
 	if n.Role == trace.RolePrimary && belief.Replaced(&r.roles, n) {
 		n.Promoted = e.T
 		n.By = trace.NodeID(r.order.From)
-		r.addLine(classRemark, r.phrases.Say("viewer.console.failover.back", "node", r.order.To))
+		isTakeover := func(c pacing.Caption) bool { return c.Event == e.Seq && c.Kind == keyevents.Promoted }
+		if !slices.ContainsFunc(r.captions, isTakeover) {
+			r.addLine(classRemark, r.phrases.Say("viewer.console.failover.back", "node", r.order.To))
+		}
 	}
 }

@@ -163,6 +163,15 @@ func TestFailoverBackIsTold(t *testing.T) {
 	r.wantInLog(askedOfS1, namesN1)
 }
 
+func TestElectedFailoverBackIsToldOnce(t *testing.T) {
+	r := newTutorialCluster(t)
+	r.play("n1> DEBUG SLEEP 10", "n2> DEBUG SLEEP 10")
+	r.exchangeFor(enoughForSleep)
+	if got := strings.Count(r.log(), "n1 takes over"); got != 1 {
+		t.Errorf("n1 takes over %d times, want once:\n%s", got, r.log())
+	}
+}
+
 func TestShutdownIsACrash(t *testing.T) {
 	r := newTutorialCluster(t)
 	r.enter("n1", "shutdown nosave")
@@ -279,20 +288,6 @@ func TestCommandReplacesATapsLaterHeal(t *testing.T) {
 	r.s.playback.shown.player.SeekTo(trace.Time(10*trace.Second), -1)
 	r.play("PING")
 	r.wantVerbs("partition command command")
-}
-
-func TestPasteStopsAtAShellsLine(t *testing.T) {
-	const rest = "sleep 1\n" + askedOfS1 + "\n" + askedOfS1
-	r := newTutorialCluster(t)
-	r.play(askSentinel, "$ docker stop redis-1", "$ docker ps", "$ sleep 1", askSentinel, "kill -9 4711", askSentinel)
-	r.wantLog(askedOfS1, namesN1)
-	r.press("tap", "node:n1")
-	r.wantRefusal(rest, "The paste stops at “$ docker stop redis…”")
-	r.reloaded().wantRefusal(rest, "have not run")
-
-	r.play(rest)
-	r.wantLogEnd(askedOfS1, namesN2)
-	r.wantRefusal(askedOfS1, "The paste stops at “kill -9 4711”")
 }
 
 func TestScriptPlaysPastItsEcho(t *testing.T) {

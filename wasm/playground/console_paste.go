@@ -19,6 +19,7 @@ var omissionPhrases = map[paste.Reason]string{
 	paste.ForSentinel:       "viewer.paste.sentinel",
 	paste.SentinelSetting:   "viewer.paste.setting",
 	paste.NeedsShell:        "viewer.paste.shell",
+	paste.ShellSyntax:       "viewer.paste.syntax",
 	paste.HereDocument:      "viewer.paste.heredoc",
 	paste.UnsupportedOption: "viewer.paste.option",
 	paste.NeedlessOption:    "viewer.paste.without",
@@ -26,6 +27,9 @@ var omissionPhrases = map[paste.Reason]string{
 
 // maxQuotedLine is the number of characters that the log quotes from a line that did not run.
 const maxQuotedLine = 60
+
+// maxQuotedShellLine takes its place for a shell's line, which the visitor may have to do in the picture.
+const maxQuotedShellLine = 1000
 
 // maxQuotedPlainLines is the number of a paste's lines of plain text that the log quotes. It numbers the rest.
 const maxQuotedPlainLines = 40
@@ -86,6 +90,15 @@ func (c *console) annotate(commands []typedCommand, omissions []paste.Omission) 
 			plainLines++
 		}
 
+		next := slices.IndexFunc(commands, func(command typedCommand) bool { return command.Line >= o.Line })
+		switch {
+		case o.Reason == paste.NeedlessOption: // its line runs
+		case next < 0:
+			last.skippedAfter = append(last.skippedAfter, o)
+		default:
+			commands[next].notes.skippedBefore = append(commands[next].notes.skippedBefore, o)
+		}
+
 		note := c.describeOmission(o)
 		if o.Reason == paste.SentinelSetting { // one note covers the whole file
 			if o != settings[0] {
@@ -94,7 +107,6 @@ func (c *console) annotate(commands []typedCommand, omissions []paste.Omission) 
 			note = c.describeAlike(settings)
 		}
 
-		next := slices.IndexFunc(commands, func(command typedCommand) bool { return command.Line >= o.Line })
 		switch {
 		case isPlainText(o) && plainLines > maxQuotedPlainLines:
 			unquoted = append(unquoted, o)
@@ -110,7 +122,14 @@ func (c *console) annotate(commands []typedCommand, omissions []paste.Omission) 
 }
 
 func (c *console) describeOmission(o paste.Omission) string {
-	return c.phrases.Say(omissionPhrases[o.Reason], "n", strconv.Itoa(o.Line), "text", clipTo(o.Text, maxQuotedLine))
+	return c.phrases.Say(omissionPhrases[o.Reason], "n", strconv.Itoa(o.Line), "text", quoteLine(o))
+}
+
+func quoteLine(o paste.Omission) string {
+	if o.Acts {
+		return clipTo(o.Text, maxQuotedShellLine)
+	}
+	return clipTo(o.Text, maxQuotedLine)
 }
 
 // describeEmptyPaste says why a text has nothing to run. The text returns to the prompt, below a short notice,

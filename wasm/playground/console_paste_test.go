@@ -232,6 +232,8 @@ func TestReplyOfAnotherKindThanThePastesIsNoted(t *testing.T) {
 			"replica.\nThe pasted text shows no error here, but n2 replied with one." + advice,
 		},
 		{"one node", "try-redis", "> SET a 1\n(error) NOAUTH Authentication required.", "n1 replied without one."},
+		{"a refusal", "try-sentinel", "n1> CONFIG GET save\n1) \"save\"", "server administration is not simulated"},
+		{"Redis Cluster", "try-sentinel", "n1> SET a 1\n(error) MOVED 9000 127.0.0.1:7001", "not a Redis Cluster, so they never give it."},
 		{"two errors", "try-sentinel", "n2> SET a 1\n(error) READONLY", "read only replica."},
 		{"no printed reply", "try-sentinel", "n2> SET a 1\nn2> SET a 2", "read only replica."},
 	} {

@@ -1,7 +1,6 @@
 package playground
 
 import (
-	"slices"
 	"strings"
 
 	"lockstep/wasm/playground/paste"
@@ -36,7 +35,7 @@ func (c *console) leave() {
 	if c.terminal.session != "" {
 		parts[keptSession] = c.session
 	}
-	parts[keptQueue] = c.commandLines(slices.Concat(c.queue, c.stopped.commands), true)
+	parts[keptQueue] = strings.Join(c.waitingLines(), "\n")
 
 	text := strings.Join(parts[:], "\n")
 	isEmpty := strings.TrimSpace(text) == ""
@@ -50,6 +49,34 @@ func (c *console) leave() {
 	}
 
 	c.keepLocalEntries()
+}
+
+// waitingLines returns the lines that have not run yet, as they may be stored. The text of a paste may have a password
+// anywhere, so only its redacted commands are kept, with a mark in the place of each other line.
+func (c *console) waitingLines() (lines []string) {
+	mark := func(skipped []paste.Omission) {
+		for _, o := range skipped {
+			lines = append(lines, o.Mark(c.phrases.Say("viewer.paste.dropped")))
+		}
+	}
+	for _, command := range c.queue {
+		if command.stop != nil {
+			lines = append(lines, c.transcribe(command.stop.Unreached, command.selected)...)
+			continue
+		}
+		mark(command.notes.skippedBefore)
+		lines = append(lines, c.commandLine(command, true))
+		mark(command.notes.skippedAfter)
+	}
+
+	if c.question.text == "" { // otherwise that text has taken its place
+		lines = append(lines, c.transcribe(c.held, c.selected)...)
+	}
+	return lines
+}
+
+func (c *console) transcribe(source paste.Source, selected string) []string {
+	return source.Transcript(promptName(c.phrases, selected), c.phrases.Say("viewer.paste.dropped"))
 }
 
 // keepLocalEntries stores the log's local entries, one on each line below logOwner. It stores none for a run without
@@ -119,7 +146,7 @@ func (c *console) resume() {
 		if !c.playback.shown.isEmptyCluster() {
 			c.terminal.open("")
 		}
-		c.refuse(waiting, c.phrases.Say("viewer.console.reloaded"))
+		c.hold(paste.Source{}, waiting, c.phrases.Say("viewer.console.reloaded"))
 	}
 }
 

@@ -48,6 +48,20 @@ func TestPromptStaysAtASentinelThroughItsFailover(t *testing.T) {
 	}
 }
 
+func TestChosenNodeStaysThroughAFailover(t *testing.T) {
+	for _, node := range []string{"s1", "n1", tap.EveryNode} {
+		r := newCluster(t, "try-sentinel", "")
+		r.press("tap", "node:n1")
+		r.view.value[ConsoleNode] = node
+		r.press("console-node", node)
+		r.idle(30)
+		r.wantInLog("n2 takes over")
+		if got := r.view.value[ConsoleNode]; got != node {
+			t.Errorf("the menu shows %s, want %s", got, node)
+		}
+	}
+}
+
 func TestCommandToAllNodesSkipsTheSentinels(t *testing.T) {
 	r := newCluster(t, "try-sentinel", "")
 	r.enter(tap.EveryNode, "PING")

@@ -10,6 +10,7 @@ import (
 // The prompt leaves an earlier session once the visitor has selected another node. It stays at a selected
 // sentinel too, whose visitor is about to ask for the new primary.
 func (c *console) followSession(selected, opened string) {
+	c.selected = selected
 	switch {
 	case opened != "":
 		c.session = opened
@@ -17,11 +18,17 @@ func (c *console) followSession(selected, opened string) {
 	case selected == c.terminal.session:
 		return
 	case c.playback.shown.isSentinel(selected):
-		c.session = selected
-		c.terminal.session = selected
+		c.stayAt(selected)
 	default:
 		c.terminal.session = ""
 	}
+}
+
+// stayAt keeps the prompt at a node that the visitor has chosen, even when another one becomes the primary.
+func (c *console) stayAt(node string) {
+	c.selected = node
+	c.session = node
+	c.terminal.session = node
 }
 
 // moveToSession selects the node of the session's server, if it has one.
@@ -75,6 +82,6 @@ func (c *console) startOver() {
 func (c *console) cancelPaste() {
 	c.cancelQuestion()
 	c.cancelSleep()
-	c.stopped = stoppedPaste{}
+	c.forgetHeld()
 	c.terminal.forgetLocalAfter(0)
 }

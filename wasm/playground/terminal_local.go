@@ -20,7 +20,7 @@ type localEntry struct {
 
 // logLocally adds a command that no node gets to the log, with a remark in place of a reply.
 func (c *console) logLocally(command typedCommand, at trace.Time, after *run.Action, remark string) {
-	typed := c.commandLines([]typedCommand{command}, true)
+	typed := c.commandLine(command, true)
 	if command.IsSleep {
 		typed = "$ " + typed
 	}
@@ -43,7 +43,7 @@ func (t *terminal) forgetLocalAfter(at trace.Time) {
 // localEntries returns the entries that belong in a run's log at the playhead.
 func (t *terminal) localEntries(l *loadedRun) (entries []localEntry) {
 	for _, e := range t.local {
-		reached := e.at <= l.player.Reached() || l.player.AtEnd()
+		reached := e.at <= l.player.Reached()+1 || l.player.AtEnd() // a stop has the time that the next command would get
 		if reached && l.hasAction(e.after) {
 			entries = append(entries, e)
 		}

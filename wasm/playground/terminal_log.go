@@ -7,6 +7,7 @@ import (
 	"lockstep/sim/redis/resp"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
+	"lockstep/web/playback/pacing"
 	"lockstep/web/playground/consoleguide"
 	"lockstep/web/text/phrase"
 	"lockstep/web/text/rediscli"
@@ -39,10 +40,11 @@ type logReader struct {
 	nodes     []string
 	addresses []serverAddress
 
-	unsent  []*run.Action
-	local   []localEntry // that are not in the log yet
-	waiting []*exchange  // oldest first
-	log     []logEntry
+	unsent   []*run.Action
+	local    []localEntry     // that are not in the log yet
+	captions []pacing.Caption // the same
+	waiting  []*exchange      // oldest first
+	log      []logEntry
 
 	roles     trace.State  // has only the events that change a node's role, crash it or restart it, because keys are costly to fold
 	lastReply *trace.Event // the latest reply to a typed command
@@ -53,17 +55,16 @@ type logReader struct {
 // readLog returns the log at the playhead. An empty cluster's captions stand between its commands.
 func (r *logReader) readLog() []logEntry {
 	l, phrases := r.run, r.phrases
-	captions := l.player.Moment().Script.Captions
-	if !l.isEmptyCluster() {
-		captions = nil
+	if l.isEmptyCluster() {
+		r.captions = l.player.Moment().Script.Captions
 	}
 
 	blocked := logLine{classRemark, phrases.Say("viewer.console.blocked")}
 	for _, e := range l.events[:l.player.Happened()] {
 		r.logUntil(e.T, blocked)
 		r.read(e)
-		for ; len(captions) > 0 && captions[0].Event <= e.Seq; captions = captions[1:] {
-			r.addLine(classRemark, captionText(phrases, &captions[0]))
+		for ; len(r.captions) > 0 && r.captions[0].Event <= e.Seq; r.captions = r.captions[1:] {
+			r.addLine(classRemark, captionText(phrases, &r.captions[0]))
 		}
 	}
 	r.logUntil(wholeRun, blocked)

@@ -27,14 +27,12 @@ func TestRefusedReplicaOfIsShown(t *testing.T) {
 	r := newCluster(t, "try-five-nodes", "")
 	r.enter("n2", "REPLICAOF 127.0.0.1 26379")
 	r.chooseNodes("n2")
-	r.wantLogEnd(unknownPrimary, `n2 refuses REPLICAOF, because "n2" is not the name of another Redis node. Try REPLICAOF n1 6379`)
-	r.enter("n1", "SLAVEOF n1 6379")
-	r.wantLogEnd(unknownPrimary, `n1 refuses REPLICAOF, because "n1" is not the name of another Redis node. Try REPLICAOF n2 6379`)
-
+	r.wantLogEnd(unknownPrimary, "This line is for a replica of n2, but n2 itself got it. Choose n1 at the prompt, and send REPLICAOF n2 6379")
 	r.enter("n1", "REPLICAOF n2 6379")
-	if strings.Count(r.log(), "refuses") != 2 {
-		t.Errorf("the offered command is refused:\n%s", r.log())
-	}
+	r.wantInLog("n1> REPLICAOF n2 6379", "OK")
+
+	r.enter("n1", "SLAVEOF n1 6379") // n1 is a replica by now
+	r.wantLogEnd(unknownPrimary, `n1 refuses REPLICAOF, because "n1" is not the name of another Redis node. Try REPLICAOF n2 6379`)
 	r.enter("n3", "REPLICAOF n1 6379")
 	r.wantLogEnd("(error) ERR Lockstep does not support a replica of a replica", "n3 refuses REPLICAOF, because Lockstep does not simulate a replica of a replica. Try REPLICAOF n2 6379")
 

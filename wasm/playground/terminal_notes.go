@@ -3,6 +3,7 @@ package playground
 import (
 	"slices"
 
+	"lockstep/sim/analysis/refusal"
 	"lockstep/sim/trace"
 	"lockstep/wasm/playground/paste"
 )
@@ -12,6 +13,8 @@ import (
 type pasteNotes struct {
 	before, after []string
 	printed       paste.Printed // the log remarks on a reply of the other kind
+
+	skippedBefore, skippedAfter []paste.Omission // the lines that those notes name
 }
 
 // A notedCommand ties notes to an action, so that they leave the log and return with it.
@@ -49,16 +52,21 @@ func (t *terminal) notesOn(e logEntry) pasteNotes {
 
 // compareReply returns a note if only one of an entry's reply and the paste's is an error. A tutorial's two hosts
 // both print "127.0.0.1:6379>", so the replica's write may have gone to the primary. A reply with a remark has
-// its explanation already.
+// its explanation already, and so does Lockstep's refusal, which every node would give.
 func (t *terminal) compareReply(e logEntry, printed paste.Printed) (notes []string) {
 	x := e.exchanges[0]
-	if printed == 0 || len(e.exchanges) > 1 || !x.answered || x.remark != "" {
+	failed := x.reply.class == classFailed
+	isExplained := x.remark != "" || (failed && refusal.Is(x.reply.text))
+	if printed == 0 || len(e.exchanges) > 1 || !x.answered || isExplained {
 		return nil
+	}
+	if printed == paste.PrintedClusterError && t.playback.shown.player.State().Shards() == 0 {
+		return []string{t.phrases.Say("viewer.paste.cluster")}
 	}
 
 	var note string
-	switch failed := x.reply.class == classFailed; {
-	case printed == paste.PrintedError && !failed:
+	switch {
+	case printed != paste.PrintedValue && !failed:
 		note = t.phrases.Say("viewer.paste.no-error", "node", x.command.Target)
 	case printed == paste.PrintedValue && failed:
 		note = t.phrases.Say("viewer.paste.error", "node", x.command.Target)

@@ -100,6 +100,11 @@ func needsSecondConnection(reply string) bool {
 // remarkOnRefusal says why the latest command, a REPLICAOF, had no effect. It offers one that would work,
 // if another node is a primary and is up.
 func (r *logReader) remarkOnRefusal(refusal *trace.Event) string {
+	if replica := r.intendedReplica(refusal); replica != "" {
+		command := rediscli.Command(r.lastReply.Cmd...)
+		return r.phrases.Say("viewer.console.for-replica", "who", refusal.Who, "node", replica, "command", command)
+	}
+
 	reason := narrate.Event(r.phrases, &trace.State{Last: r.lastReply}, refusal)
 	primary := r.latestPrimary(refusal.Who)
 	if primary == nil {
@@ -107,6 +112,24 @@ func (r *logReader) remarkOnRefusal(refusal *trace.Event) string {
 	}
 	offer := r.phrases.Say("viewer.console.instead", "command", rediscli.Command("REPLICAOF", string(primary.ID), "6379"))
 	return r.phrases.Say("sentence.and", "sentence", reason, "more", offer)
+}
+
+// intendedReplica returns the node that a refused REPLICAOF is probably for, if a primary was told to follow itself,
+// or else "". A line of a replica's redis.conf does that when it is pasted at the primary's prompt.
+func (r *logReader) intendedReplica(refusal *trace.Event) string {
+	cmd := r.lastReply.Cmd
+	namesItself := resp.Is(cmd, "REPLICAOF", "SLAVEOF") && cmd[1] == refusal.Who
+	if !namesItself || r.roles.Node(trace.NodeID(refusal.Who)).Follows != "" {
+		return ""
+	}
+
+	for _, name := range r.nodes {
+		hasReplica := slices.ContainsFunc(r.roles.Nodes, func(n trace.NodeState) bool { return string(n.Follows) == name })
+		if name != refusal.Who && !hasReplica && !r.roles.Node(trace.NodeID(name)).Down {
+			return name
+		}
+	}
+	return ""
 }
 
 // latestPrimary returns the running primary that was promoted last, or else the first one, or nil. An older

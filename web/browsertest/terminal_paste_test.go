@@ -104,6 +104,25 @@ func TestPastedSentinelFailsOver(t *testing.T) {
 	g.waitShown(terminalEntries, "s2> PINGPONG")
 }
 
+func TestStoppedPasteKeepsItsRestAndTheChosenNode(t *testing.T) {
+	t.Parallel()
+	const prompt, menu = `document.querySelector(".terminal textarea")`, `document.querySelector(".terminal select")`
+	g := openSentinelConsole(t, smallPhone)
+	g.paste("$ redis-cli -p 6379 SHUTDOWN", "$ docker compose stop redis-master", "$ docker ps", "$ sleep 1", "$ docker start a",
+		"$ sleep 2")
+	g.clickOn(terminalQuestion + " > .suggested")
+	g.waitShown(".terminal-notice", "$ docker compose stop redis-master")
+	g.waitWhollyInside(".terminal form", ".terminal")
+
+	g.wait(`(menu => (menu.value = "s1", menu.dispatchEvent(new Event("change"))))(` + menu + `)`)
+	g.speedUp()
+	g.waitShown(terminalEntries, "n2 takes over")
+	g.wait(menu + `.value === "s1"`)
+
+	g.reload()
+	g.wait(prompt + `.value === "sleep 1\n$ (a line was dropped here when you left the page)\nsleep 2"`)
+}
+
 func TestPasteFollowsTheOfferOfFiveNodes(t *testing.T) {
 	t.Parallel()
 	g := openSentinelConsole(t, screen{width: 1366, height: 768})

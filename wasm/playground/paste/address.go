@@ -37,7 +37,8 @@ func isNumber(text string) bool { return text != "" && strings.Trim(text, "01234
 
 func isPort(text string) bool { return isNumber(text) && len(text) <= maxPortLength }
 
-func isLoopback(host string) bool {
+// IsLoopback reports whether a host is the reader's own machine.
+func IsLoopback(host string) bool {
 	return slices.Contains([]string{loopback, "localhost", "::1", "[::1]"}, strings.ToLower(host))
 }
 
@@ -47,7 +48,7 @@ func serverAt(host, port string, nodes []string) string {
 	switch {
 	case slices.Contains(nodes, host):
 		return host
-	case isLoopback(host):
+	case IsLoopback(host):
 		return loopback + ":" + port
 	}
 	return strings.ToLower(host[:min(len(host), maxHostLength)]) + ":" + port

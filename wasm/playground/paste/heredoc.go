@@ -25,11 +25,11 @@ func (s *scanner) readHereDocument() []*line {
 
 	s.session = session{}
 	s.next++
-	lines := []*line{{number: s.next, text: strings.TrimSpace(row), omitted: NeedsShell}}
+	lines := []*line{s.finish(&line{number: s.next, text: strings.TrimSpace(row), omitted: NeedsShell})}
 	for _, row := range body {
 		s.next++
 		if text := strings.TrimSpace(row); text != "" {
-			lines = append(lines, &line{number: s.next, text: text, omitted: HereDocument})
+			lines = append(lines, s.finish(&line{number: s.next, text: text, omitted: HereDocument}))
 		}
 	}
 	return lines

@@ -16,9 +16,31 @@ func redact(args []string) {
 	}
 }
 
+// Transcript returns the sessions and commands of s again, with their servers' names and without passwords. Unlike
+// the text, it is safe to store. A command that names no server gets the prompt selected, and a line that does not
+// run leaves only its [Omission.Mark].
+func (s Source) Transcript(selected, dropped string) (rows []string) {
+	for _, l := range s.lines {
+		if l.omitted != 0 {
+			rows = append(rows, l.omission().Mark(dropped))
+		} else if l.opens || l.args != nil {
+			rows = append(rows, l.transcribe(selected))
+		}
+	}
+	return rows
+}
+
+// Mark returns a row with some words that takes the place of o. If a paste could stop at o, it can at that row too.
+func (o Omission) Mark(words string) string {
+	if o.Acts {
+		return "$ " + words
+	}
+	return "# " + words
+}
+
 // transcribe returns a row that opens l's session or has its command, without the passwords that its own
 // row may have in its arguments, in redis-cli's options or in the shell's variables.
-func (l *line) transcribe() string {
+func (l *line) transcribe(selected string) string {
 	if l.isSleep {
 		return rediscli.Command(l.args...)
 	}
@@ -30,7 +52,7 @@ func (l *line) transcribe() string {
 		return "redis-cli -h " + host + " -p " + port
 	}
 
-	prompt := cmp.Or(l.server, "redis")
+	prompt := cmp.Or(l.server, selected, "redis")
 	if l.database != "" && l.database != firstDatabase {
 		prompt += "[" + l.database + "]"
 	}

@@ -47,8 +47,7 @@ type Command struct {
 	Node string // or "" for the selected one
 	Args []string
 
-	IsSleep      bool   // it is the shell's sleep, which goes to no node
-	AfterProgram string // the first line since the previous command that only a shell could run, or ""
+	IsSleep bool // it is the shell's sleep, which goes to no node
 
 	Database    string // the number of the database that its prompt shows, or "" if it has no such prompt
 	Connects    bool   // it is the first command of a call of redis-cli
@@ -67,6 +66,8 @@ type Omission struct {
 	Line   int
 	Text   string // the line, or the option for [NeedlessOption] and [UnsupportedOption]
 	Reason Reason
+
+	Acts bool // it is a shell's line that may change a server, unlike one that enters or leaves a container
 }
 
 // A Reason says why there is an [Omission].
@@ -81,7 +82,8 @@ const (
 	RepeatCount                         // it starts with a number, as in "3 INCR n"
 	ForSentinel                         // its server is a sentinel, and the cluster has none
 	SentinelSetting                     // it is a line of sentinel.conf
-	NeedsShell                          // it starts another program, or uses the shell's syntax
+	NeedsShell                          // it starts another program
+	ShellSyntax                         // it is a call of redis-cli or sleep with a variable, or with an operator such as "&&"
 	HereDocument                        // it is the input of a shell's command, as after "cat > redis.conf <<EOF"
 	UnsupportedOption                   // an option of redis-cli changes what the command does
 	NeedlessOption                      // an option changes only how redis-cli connects or prints
@@ -99,9 +101,7 @@ type Paste struct {
 	// Unknown lists the servers that need an answer. If there are any, the commands must not run.
 	Unknown []Server
 
-	// Transcript has the sessions and commands again, with their servers' names and without passwords.
-	// Unlike the text, it is safe to store.
-	Transcript []string
+	Source Source
 }
 
 // A Server is one that a text names, and that has no node yet.
@@ -112,39 +112,48 @@ type Server struct {
 
 // Read returns what text holds, or else its first mistake. from is the place where the previous text has ended.
 func Read(text string, cluster Cluster, from Place) (Paste, *Mistake) {
-	lines, last, place := scan(text, cluster.Nodes, from)
+	return Source{}.Reread(text, cluster, from)
+}
+
+// Reread is like [Read] for a text that may be s after an edit.
+func (s Source) Reread(text string, cluster Cluster, from Place) (Paste, *Mistake) {
+	lines := scan(text, cluster.Nodes, from)
 	omitUnprompted(lines)
 	omitCommentedCalls(lines)
 	omitScriptLines(lines)
 	readRootLines(lines)
+	if isSentByItself := isOneLine(text) && text != s.Text; !isSentByItself {
+		s.restoreReadings(lines)
+	}
 	cluster.omitSentinels(lines)
 	if mistake := cmp.Or(firstMistake(lines), cluster.checkConnections(lines)); mistake != nil {
 		return Paste{}, mistake
 	}
 
-	p := Paste{Place: place, Unknown: cluster.unknownServers(lines)}
-	program := ""
+	p := Paste{Place: from, Unknown: cluster.unknownServers(lines), Source: Source{Text: text, lines: lines}}
 	for _, l := range lines {
-		p.add(l, cluster, program)
-		if l.runs() {
-			program = ""
-		} else if l.omitted == NeedsShell && !l.changesShell {
-			program = cmp.Or(program, l.text)
-		}
-
-		if l.opens && l.omitted == 0 && l.server == last.server {
-			p.OpenSession = last.server
-		}
-		if l.omitted == 0 && (l.opens || l.args != nil) {
-			p.Transcript = append(p.Transcript, l.transcribe())
-		}
+		p.add(l, cluster)
 	}
+	p.endAfter(lines)
 	return p, nil
 }
 
-func (p *Paste) add(l *line, cluster Cluster, afterProgram string) {
+// endAfter gives p the place and the session that some lines leave.
+func (p *Paste) endAfter(lines []*line) {
+	if len(lines) == 0 {
+		return
+	}
+
+	end := lines[len(lines)-1].end
+	p.Place = end.place
+	if slices.ContainsFunc(lines, func(l *line) bool { return l.opens && l.omitted == 0 && l.server == end.server }) {
+		p.OpenSession = end.server
+	}
+}
+
+func (p *Paste) add(l *line, cluster Cluster) {
 	if l.omitted != 0 {
-		p.Omissions = append(p.Omissions, Omission{Line: l.number, Text: l.text, Reason: l.omitted})
+		p.Omissions = append(p.Omissions, l.omission())
 		return
 	}
 
@@ -161,15 +170,14 @@ func (p *Paste) add(l *line, cluster Cluster, afterProgram string) {
 	node, args := cluster.apply(l)
 	redact(args)
 	command := Command{
-		Line:         l.number,
-		Node:         node,
-		Args:         args,
-		IsSleep:      l.isSleep,
-		AfterProgram: afterProgram,
-		Database:     l.database,
-		Connects:     l.connects,
-		Disconnects:  l.form == inShell,
-		Printed:      l.printed,
+		Line:        l.number,
+		Node:        node,
+		Args:        args,
+		IsSleep:     l.isSleep,
+		Database:    l.database,
+		Connects:    l.connects,
+		Disconnects: l.form == inShell,
+		Printed:     l.printed,
 	}
 	isSelect := func(c Command) bool { return resp.Is(c.Args, "SELECT") }
 	if l.database == firstDatabase && slices.ContainsFunc(p.Commands, isSelect) {

@@ -28,6 +28,7 @@ func TestPrompts(t *testing.T) {
 	for _, prompt := range []string{
 		"127.0.0.1:6379> ", "127.0.0.1:6379>", "redis> ", "redis 127.0.0.1:6379[1]> ", "127.0.0.1:6379(TX)> ", "(TX)> ", "> ",
 		"  my-cache.example:6380> ", "[::1]:6379> ", "redis /tmp/redis.sock> ", "n1> ", "redis>\u00a0", "$ redis-cli ", "ana@web:~$ redis-cli ",
+		"$ 10.0.0.5:6379> ", "$ redis 127.0.0.1:6379[1]> ",
 	} {
 		wantCommands(t, prompt+"SET job a\r\nOK\r\n"+prompt+"GET job\r\n\"a\"\r\n"+prompt, "SET|job|a; GET|job")
 	}

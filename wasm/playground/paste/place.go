@@ -12,7 +12,7 @@ type Place struct {
 
 // owns reports whether the address in a prompt is that of the open redis-cli.
 func (p Place) owns(host, port string) bool {
-	return isLoopback(host) && strings.HasSuffix(p.Server, ":"+port)
+	return IsLoopback(host) && strings.HasSuffix(p.Server, ":"+port)
 }
 
 // hostIn returns "db" for a shell's prompt such as "[root@db ~]#" or "ana@db:~$", or "" if it names no host.

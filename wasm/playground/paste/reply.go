@@ -18,20 +18,28 @@ type Printed int
 const (
 	PrintedValue Printed = iota + 1
 	PrintedError
+	PrintedClusterError // one that only Redis Cluster gives, such as MOVED
 )
+
+var clusterErrors = []string{"MOVED", "ASK", "CROSSSLOT", "CLUSTERDOWN", "TRYAGAIN"}
 
 // printedReply returns the kind of the reply that some rows start with, after any blank ones.
 func printedReply(rows []string) Printed {
 	for len(rows) > 0 && tidy(rows[0]) == "" {
 		rows = rows[1:]
 	}
-	switch {
-	case !isReply(rows):
+	if !isReply(rows) {
 		return 0
-	case rediscli.IsError(tidy(rows[0])):
-		return PrintedError
 	}
-	return PrintedValue
+	if !rediscli.IsError(tidy(rows[0])) {
+		return PrintedValue
+	}
+
+	_, message := cutWord(tidy(rows[0]))
+	if code, _ := cutWord(message); slices.Contains(clusterErrors, code) {
+		return PrintedClusterError
+	}
+	return PrintedError
 }
 
 // readPrintedPrimary reads the address in the rows below l, if l asks a sentinel for the primary's. A tutorial

@@ -25,6 +25,8 @@ const (
 type line struct {
 	number int
 	text   string // as an [Omission] quotes it
+	source string // its rows, as they were written
+	end    lineEnd
 	form   form
 	fenced bool // it is in one of Markdown's code blocks
 
@@ -47,6 +49,26 @@ type line struct {
 	needless []string // the options that its command runs without
 
 	printedPrimary string // the server that a sentinel names in the reply below it, or ""
+}
+
+// A lineEnd is the scanner's state after a line.
+type lineEnd struct {
+	row    int // the line's last one, counted from 1
+	place  Place
+	server string // of the open session, or ""
+}
+
+// acts is as in an [Omission].
+func (l *line) acts() bool {
+	return l.omitted == ShellSyntax || (l.omitted == NeedsShell && !l.changesShell)
+}
+
+func (l *line) omission() Omission {
+	o := Omission{Line: l.number, Text: l.text, Reason: l.omitted, Acts: l.acts()}
+	if o.Acts { // the reader may have to do it in the picture, and its last row may name the node
+		o.Text = strings.Join(strings.Fields(l.source), " ")
+	}
+	return o
 }
 
 // runs reports whether l is to run, if the text has no mistake.
@@ -75,13 +97,13 @@ type scanner struct {
 	place   Place
 }
 
-// scan returns the lines of text, without blank lines, fences and replies, and the session and place at its end.
-func scan(text string, nodes []string, from Place) (lines []*line, last session, to Place) {
+// scan returns the lines of text, without blank lines, fences and replies.
+func scan(text string, nodes []string, from Place) (lines []*line) {
 	s := scanner{
 		rows:  slices.Collect(strings.Lines(text)),
 		nodes: nodes,
 		place: from,
-		typed: !strings.Contains(strings.TrimSpace(text), "\n"),
+		typed: isOneLine(text),
 	}
 	for s.next < len(s.rows) {
 		if document := s.readHereDocument(); document != nil {
@@ -89,11 +111,20 @@ func scan(text string, nodes []string, from Place) (lines []*line, last session,
 		} else if l := s.readLine(); l != nil {
 			l.printed = printedReply(s.rows[s.next:])
 			l.readPrintedPrimary(s.rows[s.next:], nodes)
-			lines = append(lines, l)
 			s.followExit(l)
+			lines = append(lines, s.finish(l))
 		}
 	}
-	return lines, s.session, s.place
+	return lines
+}
+
+func isOneLine(text string) bool { return !strings.Contains(strings.TrimSpace(text), "\n") }
+
+// finish returns l, which ends with the row that was read last.
+func (s *scanner) finish(l *line) *line {
+	l.source = strings.TrimSpace(strings.Join(s.rows[l.number-1:s.next], ""))
+	l.end = lineEnd{row: s.next, place: s.place, server: s.session.server}
+	return l
 }
 
 // followExit leaves redis-cli if a line is "exit" or "quit". Outside of redis-cli, it leaves the container.
@@ -147,9 +178,18 @@ func (s *scanner) readLine() *line {
 	return l
 }
 
-// tidy removes a row's indentation, and the no-break spaces that web pages print.
+// tidy removes a row's indentation, the no-break spaces that web pages print, and the "$" that some put before
+// every line of a terminal, as in "$ 10.0.0.5:6379> GET job".
 func tidy(row string) string {
-	return strings.TrimLeftFunc(strings.ReplaceAll(row, "\u00a0", " "), unicode.IsSpace)
+	row = strings.TrimLeftFunc(strings.ReplaceAll(row, "\u00a0", " "), unicode.IsSpace)
+
+	unmarked := strings.TrimLeft(strings.TrimPrefix(row, "$"), blanks)
+	prompt, _, _ := cutPrompt(unmarked)
+	server, _ := splitPrompt(prompt)
+	if _, _, isAddress := SplitAddress(server); isAddress {
+		return unmarked
+	}
+	return row
 }
 
 func (s *scanner) readBare(l *line, row string) {

@@ -239,7 +239,7 @@ func (s *scanner) readShellCall(l *line, call shellCall) {
 		l.confirmed = s.hasReply()
 		s.readShellCommand(l, split, optionWords)
 	case split.needsShell():
-		l.omitted = NeedsShell
+		l.omitted = ShellSyntax
 	default:
 		l.server = opened.server
 		l.opens = true
@@ -258,7 +258,7 @@ func (s *scanner) readShellCommand(l *line, split shellSplit, optionWords int) {
 	case split.inQuotes, split.needsShell() && HasCurlyQuotes(split.textFrom(optionWords)):
 		l.reject(split.text, rediscli.ErrQuotes)
 	case split.needsShell():
-		l.omitted = NeedsShell
+		l.omitted = ShellSyntax
 	default:
 		l.args = split.args()[optionWords:]
 	}
@@ -304,7 +304,7 @@ func (s *scanner) readOptions(l *line, localHost string, args []string) (opened 
 	}
 
 	opened.isNew = true
-	opened.isRemote = isLoopback(host) && !isLoopback(localHost)
+	opened.isRemote = IsLoopback(host) && !IsLoopback(localHost)
 	if opened.isRemote {
 		host = localHost
 	}

@@ -38,18 +38,23 @@ func parseSleep(word string) (trace.Duration, bool) {
 
 func isDecimal(word string) bool { return isNumber(strings.Replace(word, ".", "", 1)) }
 
-// readSleep makes l the shell's sleep if a row without its prompt is only that, and reports whether it is.
+// readSleep reports whether a row without its prompt starts with the shell's sleep. It makes l that sleep, or omits l
+// if the row has more of the shell's syntax.
 func (l *line) readSleep(row string) bool {
 	split := splitShell(row)
 	args := split.args()
-	if len(args) != 2 || args[0] != "sleep" || split.needsShell() || split.filter() != "" {
+	if len(args) != 2 || args[0] != "sleep" {
 		return false
 	}
-	if _, ok := parseSleep(args[1]); !ok {
+	if _, ok := parseSleep(args[1]); !ok && !split.expands {
 		return false
 	}
 
 	l.form = inShell
+	if split.needsShell() || split.filter() != "" {
+		l.omitted = ShellSyntax
+		return true
+	}
 	l.args = args
 	l.isSleep = true
 	l.omitted = 0

@@ -25,6 +25,12 @@ export function setUpTerminal() {
   setUpQuestion(stage, terminal, () => focusUnlessTouch(field));
   offerWords(terminal, field);
 
+  // The viewer cannot read the form until it is sent.
+  nodeMenu.addEventListener("change", () => sendCommand(stage, "console-node", nodeMenu.value));
+  field.addEventListener("input", () => {
+    if (!field.value) sendCommand(stage, "console-emptied");
+  });
+
   // A room's next scene may gain or lose an empty cluster's terminal.
   watchState(stage, ["emptyCluster"], () => lockstepViewer.send("resized", stage));
 
