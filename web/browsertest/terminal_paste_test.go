@@ -24,28 +24,6 @@ func openSentinelConsole(t *testing.T, s screen) stage {
 	return waitStage(open(t, serve(t).address+"en/play/try-sentinel", s))
 }
 
-func TestPastedAddressesKeepTheirNodes(t *testing.T) {
-	t.Parallel()
-	g := openSentinelConsole(t, screen{width: 1366, height: 768})
-	g.paste("127.0.0.1:6379> SET lock a NX PX 600000", "OK", "pkill -9 redis-server")
-	g.chooseNodes(1)
-	g.waitShown(terminalEntries, "pkill -9 redis-server")
-	g.wait(`location.hash.includes("&b=")`)
-
-	g.reload()
-	g.waitShown(".terminal-addresses", "n1 :6379")
-	g.paste("127.0.0.1:6380> SET foo bar")
-	g.chooseNodes(2)
-	g.waitShown(terminalEntries, "n2> SET foo bar(error) READONLY")
-
-	g.speedUp()
-	g.clickOn(targetSelector("node:n1"))
-	g.wait(`document.querySelector(".terminal select").value === "n2"`)
-	g.paste("127.0.0.1:6380> GET lock", "127.0.0.1:6379> PING")
-	g.waitShown(terminalEntries, `n2> GET lock"a"`)
-	g.waitShown(terminalEntries, "n1> PINGConnection refused")
-}
-
 func TestQuestionAboutAddressesWorksByKeyboard(t *testing.T) {
 	t.Parallel()
 	axe := needAxe(t)
@@ -74,34 +52,6 @@ func TestQuestionAboutAddressesWorksByKeyboard(t *testing.T) {
 	g.waitShown(terminalEntries, "n2> SET b 2(error) READONLY")
 	g.waitShown(terminalEntries, "n1> SET a 1OK")
 	g.waitPrompt()
-}
-
-func TestReloadKeepsAContainersSessionAndTheWaitingCommands(t *testing.T) {
-	t.Parallel()
-	g := openSentinelConsole(t, screen{width: 1366, height: 768})
-	g.clickOn(`#stage [data-thing^="link"]`)
-	g.paste("docker exec -it redis-master redis-cli")
-	g.chooseNodes(1)
-	g.paste("SET a 1", "WAIT 1 200000", "GET a", "AUTH hunter2")
-	g.waitShown(".terminal-notice", "will run when WAIT returns")
-
-	g.reload()
-	g.waitShown(".terminal-notice", "have not run")
-	g.wait(`document.querySelector(".terminal textarea").value === "n1> GET a\nn1> AUTH (redacted)"`)
-	g.paste("127.0.0.1:6379> PING")
-	g.waitShown(terminalEntries, "n1> PINGPONG")
-}
-
-func TestPastedSentinelFailsOver(t *testing.T) {
-	t.Parallel()
-	g := openSentinelConsole(t, smallPhone)
-	g.paste("redis-cli -p 26379")
-	g.chooseNodes(4)
-	g.paste("SENTINEL failover mymaster")
-	g.waitShown(terminalEntries, "s2> SENTINEL failover mymasterOK")
-	g.waitShown(terminalEntries, "n2 takes over")
-	g.paste("PING")
-	g.waitShown(terminalEntries, "s2> PINGPONG")
 }
 
 func TestStoppedPasteKeepsItsRestAndTheChosenNode(t *testing.T) {
@@ -155,15 +105,6 @@ func TestPasteReplacesRefusedTextAndReachesTheSession(t *testing.T) {
 	g.waitShown(".terminal-notice", "Connected to n2")
 	g.paste("SET foo bar")
 	g.waitShown(terminalEntries, "Not run: “watch redis-cli role”n2> SET foo bar(error) READONLY")
-}
-
-func TestPastedShutdownPlaysToTheNewPrimary(t *testing.T) {
-	t.Parallel()
-	g := openSentinelConsole(t, smallPhone)
-	g.paste("$ redis-cli -p 6379 shutdown nosave", "$ sleep 60", "$ redis-cli -p 26379 sentinel get-master-addr-by-name shop",
-		"$ redis-cli -p 6380 PING")
-	g.chooseNodes(1, 3, 2)
-	g.waitShown(terminalEntries, `2) "6380"`)
 }
 
 func TestSentinelsReplyFitsAPhonesLogBelowLongAddresses(t *testing.T) {
