@@ -45,6 +45,7 @@ func TestAnOpenRowAnswersItsOwnFault(t *testing.T) {
 		{"setup=redlock ttl=1 work=3 watchdog=on", Pause, "expired while A and its watchdog were paused", "paused"},
 		{"setup=redlock ttl=30 work=10", Down, "4 of 5 nodes still have A’s key", "B: waits."},
 		{"setup=redlock ttl=30 work=10", Down, "No damage", "B: stock: 19 → 18"},
+		{"setup=sentinel ttl=60 work=40 timings=real", Down, "n1 crashed before A’s key was copied to n2", "n1 crashes"},
 		{"setup=single ttl=15min work=5min", Split, "write was delayed", "B: waits."},
 		{"setup=single ttl=1min work=10min", NoFault, "outlasted the TTL", "A: no lock for 9 min"},
 		{"ttl=30 work=50ms down_after=5", Split, "split brain", "s2 and s3. At 8 s: A"}, // the axis begins after the failover,
