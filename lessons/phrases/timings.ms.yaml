@@ -4,7 +4,7 @@ timings.custom: "Ini pemasaan anda sendiri."
 timings.released: "Ini pautan lama. Keputusan mengandaikan pemasaan ini, tetapi animasi menggunakan pemasaan lain."
 timings.use.real: "Guna pemasaan sebenar"
 timings.use.slowed: "Kembali ke pemasaan pengajaran"
-timings.switched: "Untuk menguji kunci anda, pemasaan sebenar menggantikan pemasaan pengajaran: {changes}."
+timings.switched: "Kunci anda kini diuji dengan pemasaan sebenar: {changes}."
 timings.change: "{label} {from} → {to}"
 timings.note.real: "Replikasi tidak diperlahankan di sini, jadi ia terlalu pantas untuk anda ganggu."
 
