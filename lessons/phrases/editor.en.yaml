@@ -51,6 +51,7 @@ editor.cluster.missing: "The program creates a cluster client, but this scenario
 editor.problem.syntax: "Syntax or import error"
 editor.problem.syntax.advice: "The program did not start. Fix this and run it again."
 editor.problem.return.advice: "This return is outside a function. Wrap the code in one, such as async function job(id) { … }, and keep any imports above it."
+editor.problem.method.advice: "This method is outside a class. Wrap the code in one, such as export class Service { … }, and keep any imports above it."
 editor.problem.exception: "Uncaught exception in client {client}"
 editor.problem.exception.advice: "The process exited, as it would in Node.js. Fix the cause or handle the error."
 editor.problem.caller: "The calling code threw an exception in client {client}"

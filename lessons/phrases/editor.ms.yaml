@@ -51,6 +51,7 @@ editor.cluster.missing: "Program ini mencipta klien kluster, tetapi senario ini 
 editor.problem.syntax: "Ralat sintaks atau import"
 editor.problem.syntax.advice: "Program tidak bermula. Baiki ralat ini dan jalankan semula."
 editor.problem.return.advice: "Pernyataan return ini berada di luar fungsi. Letakkan kod di dalam fungsi, seperti async function job(id) { … }, dan biarkan import di atasnya."
+editor.problem.method.advice: "Kaedah ini berada di luar kelas. Letakkan kod di dalam kelas, seperti export class Service { … }, dan biarkan import di atasnya."
 editor.problem.exception: "Ralat tidak ditangkap dalam klien {client}"
 editor.problem.exception.advice: "Proses tamat, seperti dalam Node.js. Baiki puncanya atau kendalikan ralat itu."
 editor.problem.caller: "Kod pemanggil melontar ralat dalam klien {client}"

@@ -51,6 +51,7 @@ editor.cluster.missing: "程序创建了集群客户端，但这个场景没有 
 editor.problem.syntax: "语法或导入错误"
 editor.problem.syntax.advice: "程序未能启动，请修复后重新运行。"
 editor.problem.return.advice: "这条 return 不在函数内。请把代码放进一个函数，例如 async function job(id) { … }，import 语句留在函数上方。"
+editor.problem.method.advice: "这个方法不在类中。请把代码放进一个类，例如 export class Service { … }，import 语句留在类的上方。"
 editor.problem.exception: "客户端 {client} 抛出了未捕获的异常"
 editor.problem.exception.advice: "进程已退出，与 Node.js 的行为一致。请修复问题或处理该异常。"
 editor.problem.caller: "客户端 {client} 的调用方代码抛出了异常"

@@ -182,6 +182,27 @@ func TestEditorAsksToWrapAFunctionsBody(t *testing.T) {
 	}
 }
 
+func TestEditorAsksToWrapAMethod(t *testing.T) {
+	s := newCheckingSite(t)
+	for name, tt := range map[string]struct {
+		source   string
+		isMethod bool
+	}{
+		"an async method":      {"import Redis from 'ioredis';\nasync charge(id) {\n  await this.#redis.del(id);\n}", true},
+		"a plain method":       {"charge(id) {\n  return id;\n}", true},
+		"a decorated method":   {"@Post()\nprivate async charge(@Body() id: string): Promise<void> {}", true},
+		"a missing comma":      {"const a = {\n  b: 1\n  charge() {}\n};", false},
+		"a catch without try":  {"charge();\ncatch (e) {}", false},
+		"a method in Java":     {"public void charge(String id) {\n}", false},
+		"a function in Python": {"def charge(id):\n  return {}", false},
+	} {
+		p := submit(t, s, "/en/check", programRequest{Source: &tt.source}, http.StatusOK).Problem
+		if p == nil || strings.Contains(p.Advice, "outside a class. Wrap the code") != tt.isMethod {
+			t.Errorf("%s: got %+v, want the advice to wrap it: %v", name, p, tt.isMethod)
+		}
+	}
+}
+
 func TestEditorsRunIsNotTitledAfterTheScenariosLock(t *testing.T) {
 	s := newCheckingSite(t)
 	own := run.Run{Scenario: "first-lock", Params: []run.Param{{Name: run.ProgramParam, Value: blindRelease}}}

@@ -42,7 +42,14 @@ type ProgramReply struct {
 type ProgramRun struct {
 	Link   string     `json:"link"`
 	Parent string     `json:"parent,omitempty"` // the same run without injected faults
+	Search string     `json:"search,omitempty"` // the same run without anything that a search for a failure changes
 	At     trace.Time `json:"at"`               // the decisive moment
+}
+
+// fragmentAdvice holds the phrase for each error that pasting a part of a file causes.
+var fragmentAdvice = map[string]string{
+	bundle.ReturnOutsideFunction: "editor.problem.return.advice",
+	bundle.MethodOutsideClass:    "editor.problem.method.advice",
 }
 
 // programProblem says why a program was refused or failed, in the page's language.
@@ -201,10 +208,10 @@ func describeProblem(say phrase.Catalog, p *exercise.Problem) *programProblem {
 	case run.ProgramSyntax, trace.FailException, "request": // other messages repeat the title
 		described.Message = p.Message
 	}
-	if p.Message == bundle.ReturnOutsideFunction {
+	if advice, isFragment := fragmentAdvice[p.Message]; isFragment {
 		described.Syntax = false
 		described.Message = ""
-		described.Advice = say.Say("editor.problem.return.advice")
+		described.Advice = say.Say(advice)
 	}
 	described.locate(p.File, p.Line)
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strings"
 
 	"lockstep/server/checker/drivergen"
 	"lockstep/server/checker/exploreapi"
@@ -106,9 +107,19 @@ func (pr *programRunner) play(ctx context.Context, c phrase.Catalog, x *editorVi
 		reply.Suspect = verdictOf(result.Events) == trace.VerdictBroken && !slices.ContainsFunc(result.Events, isFault)
 	}
 
-	if reply.Run != nil && len(base.Actions) > 0 {
+	if reply.Run == nil {
+		return reply, nil
+	}
+	if len(base.Actions) > 0 {
 		base.Actions = nil
 		reply.Run.Parent = pr.library.Link(&base)
 	}
+
+	// Besides its faults, a search changes the seed and the clients' start times.
+	base.Seed = x.base.Seed
+	base.Params = slices.DeleteFunc(slices.Clone(base.Params), func(p run.Param) bool {
+		return strings.HasSuffix(p.Name, ".start") && !slices.Contains(x.base.Params, p)
+	})
+	reply.Run.Search = pr.library.Link(&base)
 	return reply, nil
 }

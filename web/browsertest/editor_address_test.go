@@ -218,6 +218,31 @@ func TestEditorSearchesWithoutAFailureThatHasLeftTheScreen(t *testing.T) {
 	g.findFailure("The run fails when A pauses")
 }
 
+func TestEditorsSecondSearchRepeatsTheFirstAndLeavesItsRun(t *testing.T) {
+	t.Parallel()
+	p := editorPage{open(t, serve(t).address+"en/code", laptop)}
+	p.waitEditorReady()
+	p.write(strings.Replace(racyLock, `while (!await redis.set("lock", token, "PX", 5000, "NX")) await sleep(100);`,
+		`if (!await redis.set("lock", token, "PX", 5000, "NX")) process.exit();`, 1))
+	g := waitStage(p.tab)
+	const cause, shown = `document.querySelector("#explore-result").innerText`, `document.querySelector("#stage").dataset.shown`
+	g.findFailure("B starts at")
+	first := eval[string](g.tab, cause)
+	g.press(kb.Enter)
+	g.waitOutcome("broken")
+	found := eval[string](g.tab, shown)
+
+	g.findFailure("The run fails when")
+	if second := eval[string](g.tab, cause); second != first {
+		t.Errorf("the second search says %q, want %q", second, first)
+	}
+	g.press(kb.Escape)
+	g.wait(`!document.getElementById("explore").open`)
+	if got := eval[string](g.tab, shown); got != found {
+		t.Errorf("after Escape, the run is %q, want %q", got, found)
+	}
+}
+
 func TestEditorSearchesFromTheMenusScenarioAfterAFix(t *testing.T) {
 	t.Parallel()
 	p := editorPage{open(t, serve(t).address+"en/code", laptop)}

@@ -44,6 +44,7 @@ interface SourceEditor {
 interface ProgramRun {
   link: string;
   parent?: string;
+  search?: string;
   at: number;
 }
 

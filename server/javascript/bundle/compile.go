@@ -340,11 +340,29 @@ var moduleReference = regexp.MustCompile(`"` + namespace + `:\d+(\.mjs)?"`)
 // as the pasted body of a function does.
 const ReturnOutsideFunction = "SyntaxError: return is outside a function; wrap the code in an async function"
 
+// MethodOutsideClass is the message for a module that has a method at its top level.
+const MethodOutsideClass = "SyntaxError: a method is outside a class; wrap the code in a class"
+
+// startsMethod reports whether a line at the top level of a file would be valid in the body of a class.
+func (f *File) startsMethod(line int) bool {
+	lines := strings.SplitAfterN(Normalize(f.Source), "\n", line)
+	rest := lines[len(lines)-1]
+	depth := 0
+	for _, token := range jsscan.Tokens(strings.Join(lines[:len(lines)-1], "")) {
+		depth += token.Nesting()
+	}
+
+	options := api.TransformOptions{Loader: f.loader(), TsconfigRaw: tsconfig(true, false)}
+	errs := api.Transform("class C {"+rest+"\n}", options).Errors
+	isValid := !slices.ContainsFunc(errs, func(m api.Message) bool { return !strings.HasPrefix(m.Text, "Private name") })
+	return depth == 0 && isValid && strings.Contains(rest, "{")
+}
+
 // programError converts a message of esbuild's, and names the user's files in place of their indexes.
 func (b *Bundle) programError(m api.Message) *run.ProgramError {
-	name := func(module string) string { return b.Files[min(fileIndex(module), len(b.Files)-1)].Name }
+	file := func(module string) *File { return &b.Files[min(fileIndex(module), len(b.Files)-1)] }
 	text := moduleReference.ReplaceAllStringFunc(m.Text, func(quoted string) string {
-		return strconv.Quote(name(strings.Trim(quoted, `"`)))
+		return strconv.Quote(file(strings.Trim(quoted, `"`)).Name)
 	})
 
 	err := &run.ProgramError{Kind: run.ProgramSyntax, Message: "SyntaxError: " + text}
@@ -352,8 +370,11 @@ func (b *Bundle) programError(m api.Message) *run.ProgramError {
 		err.Message = ReturnOutsideFunction
 	}
 	if at := m.Location; at != nil {
-		err.File = name(at.File)
+		err.File = file(at.File).Name
 		err.Line, err.Column = at.Line, at.Column+1
+		if strings.HasPrefix(text, "Expected ") && file(at.File).startsMethod(at.Line) {
+			err.Message = MethodOutsideClass
+		}
 	}
 	return err
 }

@@ -299,26 +299,21 @@ async function restoreGrade() {
 }
 
 /**
- * Returns a run without its injected faults, which is the scenario that the page's menu names.
- * @param {string | undefined} link
- */
-async function withoutFaults(link) {
-  const reply = await post({ link, known: driver?.text() });
-  return reply.run?.parent ?? link;
-}
-
-/**
  * Returns the link for "Find a failure", running any edits first; nothing if they cannot run.
- * A probe gives way to the page's scenario, without the faults of the run that it replaced.
+ * Where the page has a menu of scenarios, the link lacks whatever an earlier search has added to the
+ * run in the picture. That run stays on screen, unless it is a probe.
  */
 export async function runToSearch() {
-  const shown = state.opening?.link ?? stateOf(stage).shown;
-  const hasMenu = find("#program-world");
-  const link = hasMenu ? await withoutFaults(shown) : shown;
-  if (link === state.shown.link && isCurrent(state.shown) && !state.showsProbe) return link;
-  await run(false, { link });
-  if (!state.results.run) reveal(problemId);
-  return state.results.run?.link;
+  let link = state.opening?.link ?? stateOf(stage).shown;
+  if (link !== state.shown.link || !isCurrent(state.shown) || state.showsProbe) {
+    await run(false, { link });
+    link = state.results.run?.link;
+    if (!link) reveal(problemId);
+  }
+  if (!link || !find("#program-world")) return link;
+
+  const reply = await post({ link, known: driver?.text() });
+  return reply.run?.search ?? link;
 }
 
 /**
