@@ -18,7 +18,7 @@ check.never-acquires.cold.fix: "Connect the client, and wait until it is ready b
 check.never-acquires.undeclared.headline: "The lock uses a name that the file does not declare"
 check.never-acquires.undeclared.story: "With the code as written, A cannot use the lock even when it is free. {reason}"
 check.read-before-lock.title: "Data that decides the work is read under the lock"
-check.read-before-lock.fix: "If you use that data to decide whether the work is still needed, read it again under the lock."
+check.read-before-lock.fix: "If you use that data to decide whether the work is still needed, read it again under the lock. If not, as with a rate limit or a test of permissions, put // lockstep-allow read-before-lock above this line."
 check.read-before-lock.stale.headline: "A read before the lock may let the work run twice"
 check.read-before-lock.stale.story: "{read} Two requests could then both find the work undone, and do it one after the other."
 check.mutual-exclusion.cold.headline: "The first call in a process does the work without the lock"

@@ -17,7 +17,7 @@ check.never-acquires.cold.fix: "Sambungkan klien, dan tunggu sehingga ia sedia s
 check.never-acquires.undeclared.headline: "Kunci menggunakan nama yang tidak diisytiharkan dalam fail"
 check.never-acquires.undeclared.story: "Dengan fail seperti yang ditulis, A tidak dapat menggunakan kunci yang bebas. {reason}"
 check.read-before-lock.title: "Data yang menentukan kerja dibaca semasa memegang kunci"
-check.read-before-lock.fix: "Jika data itu menentukan sama ada kerja masih perlu, baca semula semasa memegang kunci."
+check.read-before-lock.fix: "Jika data itu menentukan sama ada kerja masih perlu, baca semula semasa memegang kunci. Jika tidak, seperti had kadar atau semakan kebenaran, letakkan // lockstep-allow read-before-lock di atas baris ini."
 check.read-before-lock.stale.headline: "Bacaan sebelum mengunci mungkin menyebabkan kerja berjalan dua kali"
 check.read-before-lock.stale.story: "{read} Dua permintaan boleh sama-sama mendapati kerja itu belum dibuat, lalu membuatnya satu demi satu."
 check.mutual-exclusion.cold.headline: "Panggilan pertama sesuatu proses bekerja tanpa kunci"

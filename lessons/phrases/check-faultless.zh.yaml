@@ -17,7 +17,7 @@ check.never-acquires.cold.fix: "先连接客户端，等它就绪后再发送第
 check.never-acquires.undeclared.headline: "锁用到了文件中没有声明的名称"
 check.never-acquires.undeclared.story: "按文件现在的写法，A 无法使用空闲的锁。{reason}"
 check.read-before-lock.title: "决定是否执行业务的数据在持锁期间读取"
-check.read-before-lock.fix: "如果要靠这份数据判断业务是否还需要执行，请在持有锁之后重新读取。"
+check.read-before-lock.fix: "如果要靠这份数据判断业务是否还需要执行，请在持有锁之后重新读取。如果不是（比如限流或权限校验），请在这一行上方加上 // lockstep-allow read-before-lock。"
 check.read-before-lock.stale.headline: "加锁前的读取可能导致业务执行两次"
 check.read-before-lock.stale.story: "{read}这样，两个请求可能都认为业务尚未执行，然后先后各执行一次。"
 check.mutual-exclusion.cold.headline: "进程的第一次调用不加锁就执行业务逻辑"

@@ -32,6 +32,7 @@ check.gap.parallel-work: "If one task of Promise.all() on line {line} fails, the
 check.gap.risky-cleanup: "If the call on line {line} throws, the release after it is skipped. Catch its error, or release first."
 check.gap.closing-hook: "The result depends on whether the framework calls {name} after the work has failed."
 check.gap.synchronous: "The code before the release on line {line} is synchronous. Lockstep does not know how long it takes, or whether it can throw, return early or leave work running."
+check.gap.early-exit: "The condition on line {line} ended the call before it awaited any work, so the rest never ran. The simulated clock starts at 2027-01-15 08:00 UTC, and Redis starts empty."
 check.gap.unawaited-work: "{name} on line {line} is not awaited. If it returns a promise, it needs await, or the lock is released while it still runs."
 check.gap.stand-in-pair: "{name} ran only with stand-ins (stubs) for its data and services. With the real ones, it may behave differently when Redis fails."
 check.gap.heartbeat: "The process has one token, never releases the lock, and keeps it by acquiring it again. That suits a leader election, but it does not keep two calls in one process apart."

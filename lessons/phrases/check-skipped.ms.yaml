@@ -31,6 +31,7 @@ check.gap.parallel-work: "Jika satu tugas dalam Promise.all() pada baris {line} 
 check.gap.risky-cleanup: "Jika panggilan pada baris {line} melontar ralat, kunci tidak akan dilepaskan. Tangkap ralat itu, atau lepaskan kunci dahulu."
 check.gap.closing-hook: "Ini bergantung pada sama ada rangka kerja memanggil {name} selepas kerja gagal."
 check.gap.synchronous: "Kod sebelum kunci dilepaskan pada baris {line} adalah segerak. Lockstep tidak tahu berapa lama ia berjalan, atau sama ada ia boleh melontar ralat, kembali awal atau meninggalkan kerja yang belum selesai."
+check.gap.early-exit: "Syarat pada baris {line} menamatkan panggilan sebelum ia menunggu sebarang kerja, jadi kod selebihnya tidak berjalan. Jam simulasi bermula pada 2027-01-15 08:00 UTC, dan Redis bermula kosong."
 check.gap.unawaited-work: "{name} pada baris {line} tidak ditunggu dengan await. Jika panggilan itu memulangkan promise, tambah await. Tanpanya, kunci dilepaskan semasa panggilan itu masih berjalan."
 check.gap.stand-in-pair: "{name} hanya dijalankan dengan pengganti bagi data dan servisnya. Data dan servis sebenar mungkin menentukan tindakannya apabila Redis gagal."
 check.gap.heartbeat: "Proses ini mempunyai satu token, tidak pernah melepaskan kunci, dan mengekalkannya dengan memperolehnya semula. Cara ini sesuai untuk pemilihan ketua, tetapi tidak memberikan pengecualian bersama antara dua panggilan dalam satu proses."

@@ -31,6 +31,7 @@ check.gap.parallel-work: "第 {line} 行的 Promise.all() 中只要有一个任�
 check.gap.risky-cleanup: "如果第 {line} 行的调用抛出异常，后面的解锁就会被跳过。请捕获它的异常，或者先释放锁。"
 check.gap.closing-hook: "这取决于业务逻辑失败后，框架是否还会调用 {name}。"
 check.gap.synchronous: "第 {line} 行释放锁之前的代码是同步的。Lockstep 不知道它的耗时，也不知道它是否会抛出异常、提前返回或留下未完成的任务。"
+check.gap.early-exit: "第 {line} 行的条件在 await 任何业务逻辑之前就结束了调用，后面的代码没有执行。模拟时钟从 2027-01-15 08:00 UTC 开始，Redis 初始为空。"
 check.gap.unawaited-work: "第 {line} 行的 {name} 没有 await。如果它返回 Promise，就必须加上 await，否则它还没执行完，锁就释放了。"
 check.gap.stand-in-pair: "{name} 运行时，其数据和服务都是替代实现。Redis 故障时它的行为可能取决于真实的数据和服务。"
 check.gap.heartbeat: "进程只有一个令牌，从不释放锁，而是靠再次加锁来续期。这适用于 leader 选举，但不能让同一进程内的两次调用互斥。"

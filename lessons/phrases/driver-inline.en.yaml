@@ -24,6 +24,7 @@ driver.remark: "Note on line {line}: {text}"
 
 driver.inline.refuse.not-a-lock: "{function} does not use {key} as a lock: it never releases the key, or the key keeps nobody out. The key looks like a cache entry, a flag or a counter. If it is a lock, write a test driver that calls work() while the lock is held."
 driver.inline.refuse.no-work: "{function} awaits nothing while it holds {key}, so there is no work to protect. If the work is asynchronous, add the missing await. If it is synchronous, import work from the lockstep module and call await work() in its place. Then call the function at the end of the file, or in a test driver."
+driver.inline.refuse.early-exit: "{function} acquired {key}, but the condition at line {line} ended the call before it awaited any work. The simulated clock starts at 2027-01-15 08:00 UTC, and Redis starts empty. If that condition is right, comment it out for the check."
 driver.inline.refuse.no-call: "{function} holds {key} while a callback runs, but Lockstep saw no call in that callback. The lock does not protect work that starts before it. Call the work inside the callback, as in () => doWork()."
 driver.inline.refuse.delegated: "{function} only calls imported code that acquires {key}, does its work at this line and releases the lock. Check the file that contains this line instead."
 driver.inline.refuse.failed: "{function} failed when Lockstep called it with stand-ins (stubs): {error}"

@@ -24,6 +24,7 @@ driver.remark: "Nota pada baris {line}: {text}"
 
 driver.inline.refuse.not-a-lock: "{function} tidak menggunakan {key} sebagai kunci: ia tidak pernah dilepaskan, atau tidak menghalang sesiapa. Ia kelihatan seperti entri cache, penanda atau pembilang. Jika ia memang kunci, tulis pemacu yang memanggil work() semasa kunci dipegang."
 driver.inline.refuse.no-work: "{function} tidak menunggu apa-apa dengan await semasa memegang {key}, jadi tiada kerja untuk dilindungi. Jika kerjanya tak segerak, tambah await yang tertinggal. Jika kerjanya segerak, import work daripada modul lockstep dan panggil await work() di tempatnya. Kemudian panggil fungsi itu di hujung fail, atau dalam driver."
+driver.inline.refuse.early-exit: "{function} memperoleh {key}, tetapi syarat pada baris {line} menamatkan panggilan sebelum ia menunggu sebarang kerja. Jam simulasi bermula pada 2027-01-15 08:00 UTC, dan Redis bermula kosong. Jika syarat itu betul, jadikannya komen semasa semakan."
 driver.inline.refuse.no-call: "{function} memegang {key} semasa callback berjalan, tetapi Lockstep tidak melihat sebarang panggilan dalam callback itu. Kunci tidak melindungi kerja yang bermula sebelum kunci diperoleh. Panggil kerja itu di dalam callback, seperti () => doWork()."
 driver.inline.refuse.delegated: "{function} hanya memanggil kod yang diimport, yang memperoleh {key}, melakukan kerjanya pada baris ini dan melepaskan kunci. Semak fail yang mengandungi baris ini."
 driver.inline.refuse.failed: "{function} gagal apabila Lockstep memanggilnya dengan pengganti: {error}"

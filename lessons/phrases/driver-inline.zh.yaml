@@ -24,6 +24,7 @@ driver.remark: "第 {line} 行的提示：{text}"
 
 driver.inline.refuse.not-a-lock: "{function} 没有把 {key} 当作锁使用：它从不释放这个键，或者这个键挡不住其他客户端。它更像缓存、标记或计数器。如果它确实是锁，请编写驱动代码，在持有锁期间调用 work()。"
 driver.inline.refuse.no-work: "{function} 在持有 {key} 期间没有 await 任何操作，因此没有需要保护的业务逻辑。如果业务逻辑是异步的，请补上遗漏的 await。如果是同步的，请从 lockstep 模块导入 work，并在该处调用 await work()，然后在文件末尾或驱动代码中调用这个函数。"
+driver.inline.refuse.early-exit: "{function} 获取了 {key}，但第 {line} 行的条件在 await 任何业务逻辑之前就结束了调用。模拟时钟从 2027-01-15 08:00 UTC 开始，Redis 初始为空。如果该条件没有问题，请在检查时先把它注释掉。"
 driver.inline.refuse.no-call: "{function} 在回调运行期间持有 {key}，但 Lockstep 没有在该回调中看到任何调用。加锁之前就已开始的业务逻辑不受锁保护。请在回调内部调用业务逻辑，例如 () => doWork()。"
 driver.inline.refuse.delegated: "{function} 只是调用了导入的代码，由那段代码获取 {key}、在这一行执行业务逻辑并释放锁。请改为检查这一行所在的文件。"
 driver.inline.refuse.failed: "Lockstep 用替代实现调用 {function} 时出错：{error}"

@@ -26,6 +26,7 @@ func (g *generator) describe(c *candidate) (*Result, error) {
 	path.KeepsKey = !c.releases()
 	path.Gaps = c.gaps()
 	path.Guesses = c.guesses()
+	path.Purposes = g.guessedPurposes(c, w.guess)
 	g.addAlternatives(path, c, w)
 
 	path.ReadSide = c.readSide

@@ -202,6 +202,8 @@ func awaitlessGaps(r *inlinelock.Result) (gaps []Gap) {
 	if n := len(r.UnknownCalls); n > 0 {
 		call := r.UnknownCalls[n-1]
 		gap = Gap{Reason: "unawaited-work", Subject: call.Text, Place: call.Place}
+	} else if r.Guard != nil {
+		gap = Gap{Reason: "early-exit", Place: r.Guard.Place}
 	}
 
 	for _, aspect := range []Aspect{EndOfWork, Release, Cleanup, WorkTime} {

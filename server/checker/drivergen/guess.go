@@ -100,8 +100,10 @@ type renewal struct {
 	reassign bool     // the extend function returns the new lock
 	stop     heldCall // stops the watchdog
 
+	certainty certainty // that the function is meant for the lock
+
 	futile  bool // the call extended nothing in its trial
-	guessed bool // it failed, but its arguments or its purpose may be misunderstood
+	guessed bool // it failed, but its arguments may be misunderstood
 	renamed bool // it works only with another name for the lock than the caller has
 }
 

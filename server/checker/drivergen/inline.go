@@ -348,7 +348,7 @@ func (s *inlineSearch) refuse(t inlineTarget, r *inlinelock.Result, w *inlineWri
 			BeforeLock: true,
 		}
 	}
-	if r.Guard != nil && s.guarded == nil {
+	if r.Guard != nil && r.Verdict == inlinelock.NoKey && s.guarded == nil {
 		reason := text("inline.refuse.guard", "function", t.title(), "line", lineList(*r.Guard))
 		s.guarded = &Refusal{Kind: NoLock, File: r.Guard.File, Line: r.Guard.Line, Reason: reason}
 	}
@@ -404,6 +404,11 @@ func (t inlineTarget) refusal(r *inlinelock.Result, w *inlineWriter) *Refusal {
 	}
 	if r.At.Line == 0 || r.At.File == File {
 		refusal.File, refusal.Line = trace.ProgramFile, t.function().Line
+	}
+	if r.Verdict == inlinelock.NoWork && r.Guard != nil {
+		refusal.Line = r.Guard.Line
+		refusal.File = r.Guard.File
+		refusal.Reason = text("inline.refuse.early-exit", "function", t.title(), "key", r.Key, "line", lineList(*r.Guard))
 	}
 	if len(r.Choices.Work) > 0 {
 		refusal.Source = w.driver(r.Choices)

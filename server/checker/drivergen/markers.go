@@ -26,8 +26,8 @@ func (s *inlineSearch) dropMarkers() error {
 		if slices.ContainsFunc(s.found, func(r *inlinelock.Result) bool { return r.At == c.acquired }) {
 			continue // a caller in the file uses the pair as a lock
 		}
-		if !s.options.statesLock() && c.maySetFlag() {
-			path.Flag = c.askIfMarker()
+		if !s.options.statesLock() && s.maySetFlag(c) {
+			path.Flag = new(text("question.flag", "function", c.acquire.Name))
 		}
 		if vocabulary.Lock.Matches(c.label()) || c.presented {
 			continue
@@ -68,16 +68,22 @@ func (o Options) statesLock() bool { return o.Acquire != "" || o.Permits != 0 }
 
 func (t target) askIfMarker() *Text { return new(text("question.marker", "function", t.acquire.Name)) }
 
-// maySetFlag reports whether a pair may only switch a state on and off, such as a maintenance mode.
-// A lock that merely lacks NX still has a TTL, a token, a lock's key or a result that reports success.
-func (c *candidate) maySetFlag() bool {
-	overwrites := c.overlapped && !c.rivalRefused && !c.shared && len(c.dropped) == 0
+// maySetFlag reports whether a function may only switch a state on and off, such as a maintenance mode.
+// A pair that merely lacks NX still has a TTL, a token, a lock's key or a result that reports success.
+// Such a wrapper has a lock's name or a token.
+func (g *generator) maySetFlag(c *candidate) bool {
+	admitsAll := c.overlapped && !c.rivalRefused && !c.shared && len(c.dropped) == 0
+	if c.style == wrapperStyle {
+		unnamed := !c.named && g.markerQuestion(c.target, c.key, identifiesOwner(c.value, c.tokens)) != nil
+		return admitsAll && c.unconditional && unnamed
+	}
+
 	hasLease := c.ttl > 0 || c.presented
 	namedLikeLock := vocabulary.Acquire.Matches(c.acquire.Name) || vocabulary.LockKey.Matches(c.key)
 	returnsRecord := c.guess.result.Type == "object" && c.guess.result.first(func(m *shape) bool {
 		return m.Type == "boolean" || m.Type == "function"
 	}) == nil
-	return c.style == pairStyle && overwrites && returnsRecord && !hasLease && !namedLikeLock
+	return c.style == pairStyle && admitsAll && returnsRecord && !hasLease && !namedLikeLock
 }
 
 // markerQuestion asks whether a pair is a lock, or returns nil if something says so. A marker has the
@@ -88,11 +94,10 @@ func (g *generator) markerQuestion(t target, key string, owned bool) *Text {
 		names = append(names, v.Name)
 	}
 
-	stated := g.options.Acquire != "" || g.options.Permits > 0
 	namedLikeLock := slices.ContainsFunc(names, vocabulary.Locking.Matches)
 	namedLikeMarker := vocabulary.MarkerKey.Matches(t.label()) || vocabulary.MarkerKey.Matches(key)
 	alwaysReleases := t.closingHook() != nil || t.isElection()
-	if stated || namedLikeLock || alwaysReleases || (owned && !namedLikeMarker) {
+	if g.options.statesLock() || namedLikeLock || alwaysReleases || (owned && !namedLikeMarker) {
 		return nil
 	}
 	return t.askIfMarker()

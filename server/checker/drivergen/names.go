@@ -31,6 +31,11 @@ func namesAcquire(name string) bool {
 	return vocabulary.Acquire.Matches(name) || plainName.Matches(name)
 }
 
+// namesStorage reports whether a function is called cacheSet(), extendSession() or the like.
+func namesStorage(name string) bool {
+	return vocabulary.Storage.Matches(name) && !vocabulary.Lock.Matches(name)
+}
+
 // isHousekeeping reports whether a function starts up, shuts down, or is meant for an operator.
 func isHousekeeping(name string) bool {
 	return initName.Matches(name) || shutdownName.Matches(name) || forceName.Matches(name)

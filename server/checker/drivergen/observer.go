@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/server/javascript/vocabulary"
 	"lockstep/sim/analysis/history"
 	"lockstep/sim/filter"
 	"lockstep/sim/redis/resp"
@@ -312,6 +313,9 @@ func (o *observer) readCommands() {
 		} else if len(c.Effects) == 0 {
 			continue
 		}
+		if o.commands == 0 && o.grant != nil {
+			o.unconditional = c == o.grant.Command && overwrites(c.Ran.Cmd)
+		}
 		o.commands++
 
 		afterWork := o.section != nil && o.section.End != nil && c.Ran.Seq > o.section.End.Seq
@@ -403,6 +407,7 @@ func (o *observer) readHeldEffect(f *history.Effect) bool {
 	setsTTL := change != history.TTLKept && change != history.TTLRemoved || f.InPlace()
 	lasts := f.PTTL > immediate || driverRenews
 	extends := f.After.Exists && f.Step == 0 && lasts && setsTTL
+	o.overwritten = o.overwritten || extends && overwrites(f.Cmd)
 	if extends && o.followsRenewalCall(f) {
 		o.extendedTo = f.PTTL
 		return false
@@ -422,6 +427,11 @@ func (o *observer) readHeldEffect(f *history.Effect) bool {
 		return true
 	}
 	return false
+}
+
+// overwrites reports whether a command replaces a key's value, whatever that was.
+func overwrites(command []string) bool {
+	return vocabulary.Command(command[0]).Has(vocabulary.Overwrites) && !resp.HasOption(command, "NX")
 }
 
 // followsRenewalCall reports whether an effect came right after the driver called a function that may

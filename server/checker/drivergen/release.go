@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/server/javascript/outline"
 	"lockstep/server/javascript/vocabulary"
 	"lockstep/sim/filter"
 )
@@ -125,7 +126,7 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 		if g.options.Release == "" && c.spansMoreNodesThan(f.function) {
 			continue
 		}
-		named := s.isNamed(f)
+		named := s.isNamedRelease(c, f.function)
 		calls := c.heldCalls(f)
 		if working != nil && (len(calls) == 0 || !c.passesToken(calls[0].code)) {
 			continue // only a call with the token can be better
@@ -170,16 +171,15 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 	return alone, nil
 }
 
-// isNamed reports whether a name or the user says that a function releases the lock.
-func (s *releaseSearch) isNamed(f heldFunction) bool {
-	return vocabulary.Release.Matches(f.function.Name) || s.options.Release != "" ||
-		f.function == s.lock.closingHook() || s.lock.isElection()
+// isNamedRelease reports whether a name or the user says that a function releases a candidate's lock.
+func (g *generator) isNamedRelease(c *candidate, f *outline.Function) bool {
+	return vocabulary.Release.Matches(f.Name) || g.options.Release != "" || f == c.closingHook() || c.isElection()
 }
 
 // tryCalls plays the calls of one function in order, until one releases the lock.
 func (s *releaseSearch) tryCalls(f heldFunction, calls []heldCall) (releaseOutcome, error) {
 	c := s.lock
-	named := s.isNamed(f)
+	named := s.isNamedRelease(c, f.function)
 
 	var failed *candidate
 	for _, call := range calls {

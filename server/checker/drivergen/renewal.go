@@ -152,8 +152,7 @@ func (g *generator) mayRenew(c *candidate, h heldFunction) bool {
 		return false
 	}
 
-	storesData := vocabulary.Storage.Matches(f.Name) && !vocabulary.Lock.Matches(f.Name)
-	hasOtherJob := storesData || vocabulary.Release.Matches(f.Name) || isHousekeeping(f.Name) || reaches(f, c.acquire.Name)
+	hasOtherJob := namesStorage(f.Name) || vocabulary.Release.Matches(f.Name) || isHousekeeping(f.Name) || reaches(f, c.acquire.Name)
 	return namedRenew || f.Locks && !hasOtherJob
 }
 
@@ -186,15 +185,17 @@ func (s *renewalSearch) learnRenewal(f heldFunction) (*candidate, error) {
 			}
 		}
 
+		r := renewal{heldCall: call, renamed: renamed, certainty: c.renewalCertainty(call, tried.trial)}
 		switch {
+		case r.certainty == unrelated:
+			return nil, nil
 		case tried.renews && !s.automatic:
-			return c.withRenewal(renewal{heldCall: call, renamed: renamed, stop: s.stopCall(&converted, f)}), nil
+			r.stop = s.stopCall(&converted, f)
+			return c.withRenewal(r), nil
 		case tried.rewritten && !namedRenew && !timestamp.MatchString(c.value):
 			return nil, nil // the function stores an outcome in the key
 		case tried.extendedTo > 0:
-			r := c.periodicRenewal(call, tried.trial)
-			r.renamed = renamed
-			return c.withRenewal(r), nil
+			return c.withRenewal(c.periodicRenewal(r, tried.trial)), nil
 		case !namedRenew:
 			return nil, nil
 		}
@@ -214,11 +215,11 @@ func withRenewalCall(call heldCall) func(*guess) {
 }
 
 // periodicRenewal returns the renewal that repeats a call which extended the key in a trial.
-func (c *candidate) periodicRenewal(call heldCall, t *trial) renewal {
-	r := renewal{heldCall: call, everyMs: renewalInterval(min(c.ttl, t.extendedTo))}
+func (c *candidate) periodicRenewal(r renewal, t *trial) renewal {
+	r.everyMs = renewalInterval(min(c.ttl, t.extendedTo))
 	if t.extendedTo < c.ttl/100 && !isPlausible(t.extendedTo) { // no caller expects a TTL in the wrong unit
 		r.everyMs = renewalInterval(c.ttl)
-		r.guessed = !c.mirrorsRelease(call)
+		r.guessed = !c.mirrorsRelease(r.heldCall)
 	}
 
 	held, renewed := c.guess.result, t.renewed

@@ -72,6 +72,7 @@ type Result struct {
 	EarlierWork  *Reading        // has another call as the work
 	LongerTTL    *Reading        // passes another TTL than the one that the driver made up
 	StricterTest *Reading        // takes fewer of the acquire function's results for success
+	Purposes     []Reading       // each omits a call of a function that may not be a part of the lock
 	Marker       *Text           // asks whether the key is a lock at all
 	Flag         *Text           // like Marker, for a key that may not even be meant to keep a second writer out
 	Guesses      map[Aspect]Text // a question about each aspect whose errors are only warnings

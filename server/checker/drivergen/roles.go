@@ -57,6 +57,7 @@ var (
 	listName   = lastWord(`keys|resources|names|ids`)
 	prefixName = anyWord(`prefix|namespace`)
 	tokenName  = lastWord(`token|value|val|owner|holder|identifier|uuid|uid|nonce|secret|signature|(user|owner|request|req|client|lock|holder|reader|writer|worker|instance|process|session|unique|thread|node|random|lease) id`)
+	valueName  = lastWord(`value|val`) // a token to a lock, but data to a cache
 	idName     = lastWord(`id`)
 )
 

@@ -47,6 +47,7 @@ type trial struct {
 	touched       bool     // sent a command for the lock's key after the work
 	usedKey       bool     // that command had it as a key, and not only among its arguments
 	presented     bool     // included the key's value in such a command
+	unconditional bool     // its first command set the key without NX
 	commands      int      // the number of commands that used a key or failed
 	acquired      position // of the command that wrote the key
 
@@ -73,9 +74,10 @@ type trial struct {
 	entries  string   // the contents of the collections that it joined before it got the key
 
 	// These follow the driver's call of a function that may renew the lock, or else the entry.
-	extendedTo trace.Duration // the TTL that the call gave the key at once, or 0
-	rewritten  bool           // the call gave the key another value
-	renews     bool           // the holder extends the key later
+	extendedTo  trace.Duration // the TTL that the call gave the key at once, or 0
+	rewritten   bool           // the call gave the key another value
+	renews      bool           // the holder extends the key later
+	overwritten bool           // a command such as SET, which also stores a value, extended the key
 
 	// The values that the driver reported.
 	result           shape // the holder's result

@@ -269,7 +269,8 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 // refine corrects a path's report for the guesses of its driver. It returns the doubts, whose errors it
 // has withdrawn.
 func (c *checker) refine(p *Path) ([]doubt, error) {
-	for _, step := range []func(*Path) error{c.tryStricterTest, c.tryEarlierWork, c.tryLongerTTL, c.closeGaps} {
+	steps := []func(*Path) error{c.tryStricterTest, c.tryEarlierWork, c.tryLongerTTL, c.tryWithoutGuessedCalls, c.closeGaps}
+	for _, step := range steps {
 		if err := step(p); err != nil {
 			return nil, err
 		}

@@ -92,7 +92,7 @@ func check(t *testing.T, job Job) (*Outcome, error) {
 		}
 	}
 	hasPause := slices.ContainsFunc(r.Limits, func(l lockcheck.Limit) bool { return l.ID == "pause" })
-	if !r.HasErrors() && r.Lock.TTL > 0 && !r.OutOfRuns && !hasPause {
+	if !r.HasErrors() && !r.Stopped && r.Lock.TTL > 0 && !r.OutOfRuns && !hasPause {
 		t.Error("the report does not say which pause the lease cannot survive")
 	}
 	return outcome, nil

@@ -8,6 +8,7 @@ import (
 	"lockstep/server/checker/drivergen"
 	"lockstep/server/checker/lockcheck"
 	"lockstep/server/checker/requirements"
+	"lockstep/sim/filter"
 )
 
 // tryStricterTest checks a path again if a client worked after what may have been a refusal.
@@ -57,6 +58,25 @@ func (c *checker) tryLongerTTL(p *Path) error {
 		soften(late, p.LongerTTL.Question)
 	}
 	return err
+}
+
+// tryWithoutGuessedCalls turns an error into a warning if it disappears once the driver stops calling a
+// function whose purpose it guessed. A real caller of that function has a path of its own, where it stays.
+func (c *checker) tryWithoutGuessedCalls(p *Path) error {
+	for _, reading := range p.Purposes {
+		errs := filter.All(p.Report.Findings, func(f lockcheck.Finding) bool { return f.Severity == lockcheck.Error })
+		if len(errs) == 0 {
+			break
+		}
+		clears, err := c.tryReading(p, reading, errs)
+		if err != nil {
+			return err
+		}
+		for _, f := range filter.All(errs, clears) {
+			soften(&p.Report.Findings[slices.IndexFunc(p.Report.Findings, f.SameAs)], reading.Question)
+		}
+	}
+	return nil
 }
 
 // allowForMarker reduces the findings about a key that may be a marker to one warning, and leaves the

@@ -43,7 +43,8 @@ func (k *Known) Add(outcome *Outcome, lock, caller string) {
 		if isInapplicable(p.Report, requirements.UniqueToken) {
 			k.takesToken = append(k.takesToken, commands...)
 		}
-		if p.Report.ProbedFully() && p.Marker == nil && p.Flag == nil { // a caller may show that a marker is a lock
+		guessed := p.Marker != nil || p.Flag != nil || len(p.Purposes) > 0 // a caller may settle the guess
+		if p.Report.ProbedFully() && !guessed {
 			k.probed = append(k.probed, commands...)
 		}
 	}

@@ -73,15 +73,20 @@ func (c *checker) findUnreached(checked *Path, marks []coverage.Mark, report *lo
 			unreached = append(unreached, Unreached{Position: at, Text: text, Acquires: acquires})
 		}
 	}
+	note := func(at lockcheck.Position, text lockcheck.Text) {
+		if at.File == trace.ProgramFile {
+			addNote(report, at.Line, text)
+		}
+	}
 	for _, mark := range marks {
 		at := positionOf(mark)
 		switch mark.Kind {
 		case coverage.Cleanup:
 			withdraw(report, requirements.ReleaseOnError, lockcheck.NewText("gap.risky-cleanup", "line", at))
 		case coverage.ForcedRelease:
-			if at.File == trace.ProgramFile {
-				report.Notes = append(report.Notes, lockcheck.Note{Position: at, Text: lockcheck.NewText("unreached.forced")})
-			}
+			note(at, lockcheck.NewText("unreached.forced"))
+		case coverage.Data:
+			note(at, lockcheck.NewText("unreached.data", "call", mark.Name+"()"))
 		case coverage.Bypass:
 			shown, err := c.demonstrateBypass(checked, &mark.Place, report)
 			if err != nil {

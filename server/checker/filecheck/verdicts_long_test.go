@@ -13,3 +13,5 @@ func TestVerdicts_OtherCases(t *testing.T) { testVerdicts(t, testenv.Others) }
 func TestProjects_OtherCases(t *testing.T) { testProjects(t, testenv.Others) }
 
 func TestEntries_OtherCases(t *testing.T) { testEntries(t, testenv.Others) }
+
+func TestPurposes_OtherCases(t *testing.T) { testPurposes(t, testenv.Others) }

@@ -93,7 +93,7 @@ type Result struct {
 	At      awaitsites.Place // the command that acquires the lock, or else what went wrong
 	Error   string           // for Failed and NoKey, if there was one
 	Lacks   string           // for NoKey: a stand-in that was called, and is named like a lock's function
-	Guard   *Site            // for NoKey: the condition that ended the call and that no trial overruled, or nil
+	Guard   *Site            // the condition that ended the call before the lock or before any work, or nil
 
 	// These describe the best trial of a lone client.
 	TTL      trace.Duration // 0 or less if the key has none
@@ -218,6 +218,7 @@ func (s *search) classify(solo *attempt, r *Result) error {
 	}
 
 	// No await looks like the work, so the work is synchronous, in an imported file, or absent.
+	r.Guard = solo.section.earlyExit()
 	if !s.Script && solo.finished() {
 		if end := solo.section.synchronousEnd(); end != nil {
 			solo.candidates = []*span{end}

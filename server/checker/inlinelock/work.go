@@ -86,6 +86,23 @@ func (s *section) synchronousEnd() *span {
 	})
 }
 
+// earlyExit returns the condition at which the function left under its lock, or nil. It also returns nil if
+// a call under the lock may only lack its await.
+func (s *section) earlyExit() *Site {
+	if slices.ContainsFunc(s.spans, s.mayReturnPromise) {
+		return nil
+	}
+	for _, n := range s.notesOf(awaitsites.Diverted) {
+		inAcquire := slices.ContainsFunc(s.spans, func(a *span) bool {
+			return a.during(s.acquire.sent) && a.during(n.at) && !a.during(s.until())
+		})
+		if n.isDivertedExit() && s.covers(n.at) && !inAcquire {
+			return &Site{Place: n.Condition.Place}
+		}
+	}
+	return nil
+}
+
 // importedWork returns the last call of a service under a lock that one imported function acquires
 // and releases. It returns nil if the entry file makes any call meanwhile.
 func (s *section) importedWork() *span {

@@ -73,11 +73,12 @@ type value struct {
 // A call is a call expression in the user's files. One that may write to Redis is a site.
 type call struct {
 	Place
-	node     *ast.CallExpression
-	scope    *scope
-	in       *function
-	receiver string // such as "this.redis"; "" for a plain function
-	lastLine int    // of the chain of calls that it belongs to
+	node      *ast.CallExpression
+	scope     *scope
+	in        *function
+	receiver  string // such as "this.redis"; "" for a plain function
+	discarded bool   // nothing uses its result
+	lastLine  int    // of the chain of calls that it belongs to
 
 	// These are set for a site.
 	effects       Effects

@@ -100,6 +100,7 @@ const (
 	Call          Kind = iota // a call that may write to Redis
 	Script                    // a script that a call may choose
 	ForcedRelease             // an operator's way to delete the key, which the lock's own code does not use
+	Data                      // a call that resembles the lock's, but seems to store something else
 	Bypass                    // a branch that goes on when Redis is unavailable
 	Cleanup                   // a call whose failure would skip the release
 	Entry                     // a function that may acquire the lock, whether or not it ran; it has no place

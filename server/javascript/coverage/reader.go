@@ -29,6 +29,7 @@ type reader struct {
 	*code
 	names     map[any]string // of function nodes, from what they are assigned to
 	chainEnds map[any]int    // of call nodes, the line on which a later call of the chain ends
+	statement ast.Expression // of the latest expression statement, without its await
 }
 
 func (r *reader) walk(root any, in *function, s *scope, class *ast.ClassLiteral) {
@@ -49,6 +50,8 @@ func (r *reader) walk(root any, in *function, s *scope, class *ast.ClassLiteral)
 			r.repeaters = append(r.repeaters, n)
 		case *ast.ReturnStatement:
 			in.result = append(in.result, value{n.Argument, s})
+		case *ast.ExpressionStatement:
+			r.statement = syntax.Unwrap(n.Expression)
 		case *ast.CallExpression:
 			r.noteCall(n, in, s)
 		}
@@ -120,6 +123,7 @@ func (r *reader) noteCall(n *ast.CallExpression, in *function, s *scope) {
 	}
 
 	c := &call{Place: r.counts.number(place), node: n, scope: s, in: in, receiver: receiver, lastLine: lastLine}
+	c.discarded = r.statement == n
 	r.calls = append(r.calls, c)
 	r.callAt[n] = c
 	if c.isTimer() {

@@ -20,6 +20,10 @@ func (c *code) unreached(r Request) []Mark {
 		if u.ran[s.Place] || !u.concerns(s) {
 			continue
 		}
+		if u.setsFlag(s) || u.isInDataHelper(s) {
+			marks = append(marks, Mark{Place: s.Place, Kind: Data})
+			continue
+		}
 		if u.isScriptFallback(s) {
 			s.effects = 0
 		}
@@ -37,7 +41,7 @@ func (u *lockUse) addOtherLockShapes() {
 		if s.library || key.isOpaque() {
 			continue
 		}
-		if (!u.ran[s.Place] && u.isAnotherLock(s)) || u.isLease(s) {
+		if (!u.ran[s.Place] && u.isAnotherLock(s) && !u.setsFlag(s)) || u.isLease(s) {
 			u.shapes[key] = true
 		}
 	}
