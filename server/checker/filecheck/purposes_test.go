@@ -129,7 +129,8 @@ export const startWatchdog = (key, token) => setInterval(() => redis.eval(RENEW,
 
 			r := outcome.Report
 			got := verdictOf(r)
-			if len(r.Findings) == 0 && slices.Contains(notChecked(r), requirements.MutualExclusion) {
+			unchecked := slices.Contains(notChecked(r), requirements.MutualExclusion) || len(outcome.Scope.Unrun) > 0
+			if len(r.Findings) == 0 && unchecked {
 				got = notExclusive
 			}
 			if got != tt.want {

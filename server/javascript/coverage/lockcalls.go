@@ -146,7 +146,7 @@ func (u *callSearch) firstCalls() (found []foundCall) {
 	}
 
 	for _, s := range watched {
-		acquires := s.effects.Has(Acquires) || s.effects == 0
+		acquires := (s.effects.Has(Acquires) && !u.setsFlag(s)) || s.effects == 0
 		if u.wasGranted(s) || (acquires && acquiring[method{s.File, s.calleePath()}]) {
 			found = append(found, foundCall{call: s, key: u.keyOfCommand(s)})
 		}
