@@ -64,7 +64,7 @@ func (g *generator) renewals(c *candidate) ([]*candidate, error) {
 			continue
 		}
 
-		isWatchdog := path.renewal.everyMs == 0 && !path.renewal.futile
+		isWatchdog := path.renewal.everyMs == 0 && !path.renewal.futile && path.renewal.certainty == certain
 		if isWatchdog && paths[0] == c {
 			paths[0] = path
 		} else {

@@ -130,7 +130,8 @@ func (c *checker) tryReading(p *Path, reading drivergen.Reading, findings []lock
 
 	report, err := c.judge(p.Result, reading.Program, o)
 	switch {
-	case errors.Is(err, lockcheck.ErrTooManyRuns): // nothing rules the reading out
+	case errors.Is(err, lockcheck.ErrTooManyRuns), err == nil && report.OutOfRuns: // nothing rules the reading out
+		withdrawPasses(p.Report, c.reasonOf(lockcheck.ErrTooManyRuns))
 		return func(lockcheck.Finding) bool { return true }, nil
 	case concernsProgram(err): // a reading under which the lock does not run is not plausible
 		return func(lockcheck.Finding) bool { return false }, nil

@@ -81,6 +81,19 @@ func TestAReadingThatCannotBePlayed(t *testing.T) {
 	}
 }
 
+func TestNothingPassesIfAGuessedCallCannotBeOmitted(t *testing.T) {
+	stolen := lockcheck.Finding{ID: requirements.OwnerOnlyRelease, Severity: lockcheck.Error}
+	p := judgedPath(drivergen.Result{Purposes: []drivergen.Reading{{Program: correct}}}, stolen)
+	p.Report.Passed = []requirements.ID{requirements.MutualExclusion}
+
+	if err := checkerWithoutRuns(t).tryWithoutGuessedCalls(p); err != nil {
+		t.Fatal(err)
+	}
+	if len(p.Report.Passed) > 0 {
+		t.Errorf("%v passed, want nothing", p.Report.Passed)
+	}
+}
+
 func TestAGapThatCannotBePlayed(t *testing.T) {
 	p := judgedPath(drivergen.Result{Gaps: []drivergen.Gap{{Decides: drivergen.Token, Program: correct}}})
 	p.Report.Passed = []requirements.ID{requirements.UniqueToken}
