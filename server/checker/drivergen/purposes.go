@@ -54,6 +54,16 @@ func (c *candidate) renewalCertainty(call heldCall, t *trial) certainty {
 	return unrelated
 }
 
+// guessesRelease reports whether the release function may be a general helper, such as redisDel(key).
+// A function such as done(key), which is the lock's only way to delete its key, is no guess.
+func (g *generator) guessesRelease(c *candidate) bool {
+	f := c.release.function
+	if f == nil || g.isNamedRelease(c, f) || c.presented || c.belongsToLock(c.release) {
+		return false
+	}
+	return slices.ContainsFunc(vocabulary.Words(f.Name), vocabulary.Storage.Matches)
+}
+
 // guessedPurposes returns [Result.Purposes]. final is the guess of the candidate's finished driver.
 func (g *generator) guessedPurposes(c *candidate, final guess) (readings []Reading) {
 	add := func(question Text, omit func(*guess)) {
@@ -68,8 +78,8 @@ func (g *generator) guessedPurposes(c *candidate, final guess) (readings []Readi
 	if stop := c.renewal.stop; stop.function != nil && !vocabulary.Renew.Matches(stop.function.Name) {
 		add(text("question.stop", "call", stop.code), func(next *guess) { next.renewal.stop = heldCall{} })
 	}
-	if f := c.release.function; f != nil && !g.isNamedRelease(c, f) && !c.presented && !c.belongsToLock(c.release) {
-		add(text("question.release", "function", f.Name), func(next *guess) { next.release = heldCall{} })
+	if g.guessesRelease(c) {
+		add(text("question.release", "function", c.release.function.Name), func(next *guess) { next.release = heldCall{} })
 	}
 	return readings
 }
