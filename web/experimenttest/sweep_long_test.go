@@ -57,7 +57,10 @@ func TestShopExperiments(t *testing.T) {
 		}
 	}
 
+	// Both taps and their pauses are over after 30 s, and the later orders only repeat.
+	closesEarly := []run.Param{{Name: "clients.A.repeat.until", Value: "40s"}, {Name: "clients.B.repeat.until", Value: "40s"}}
 	for name, r := range shops {
+		r.Params = append(r.Params, closesEarly...)
 		t.Run(name, func(t *testing.T) { sweep(t, r, 40) })
 	}
 }
