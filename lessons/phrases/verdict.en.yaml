@@ -94,7 +94,7 @@ verdict.refused.holder: "{resource} rejected {who}’s token {fence}, which was 
 verdict.repeated: "{resource} recognized {who}’s write as a duplicate."
 verdict.then: "At {t}, {what}"
 verdict.intact: "No writes conflicted in this run."
-verdict.no-token: "{resource} rejects every write that has no token. A fencing guard works only if the lock also issues tokens."
+verdict.no-token: "{resource} rejects every write that has no token. With fencing, each client must first get one, for example from the database."
 verdict.expired: "The key did not expire until {t}."
 
 verdict.cause.node-clock: "The clock on {nodes} jumped {offset} at {t}, so {who}’s key expired early."

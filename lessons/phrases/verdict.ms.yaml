@@ -94,7 +94,7 @@ verdict.refused.holder: "{resource} menolak token {fence} milik {who}, yang tida
 verdict.repeated: "{resource} mengesan penulisan {who} sebagai pendua."
 verdict.then: "Pada {t}, {what}"
 verdict.intact: "Tiada penulisan bercanggah kali ini."
-verdict.no-token: "{resource} menolak setiap penulisan tanpa token. Semakan fencing hanya berguna jika kunci turut mengeluarkan token."
+verdict.no-token: "{resource} menolak setiap penulisan tanpa token. Dengan fencing, setiap klien mesti mengambil token dahulu, contohnya daripada pangkalan data."
 verdict.expired: "Kunci itu hanya luput pada {t}."
 
 verdict.cause.node-clock: "Jam {nodes} melompat {offset} pada {t}, maka kunci {who} luput awal."

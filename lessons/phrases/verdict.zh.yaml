@@ -94,7 +94,7 @@ verdict.refused.holder: "{resource} 拒绝了 {who} 的令牌 {fence}，因为�
 verdict.repeated: "{resource} 识别出 {who} 的写入是重复请求。"
 verdict.then: "{t} 时，{what}"
 verdict.intact: "本次运行没有发生写冲突。"
-verdict.no-token: "{resource} 会拒绝所有不带令牌的写入。只有锁同时发放令牌，fencing 校验才有用。"
+verdict.no-token: "{resource} 会拒绝所有不带令牌的写入。使用防护令牌时，每个客户端都要先领取令牌，例如向数据库领取。"
 verdict.expired: "这把锁直到 {t} 才过期。"
 
 verdict.cause.node-clock: "{nodes} 的时钟在 {t} 跳变 {offset}，{who} 的锁提前过期。"

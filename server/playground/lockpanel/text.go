@@ -213,6 +213,12 @@ func waitKey(row *Row) string {
 // checksTokens reports whether the guard is fencing. A payment provider has its own guard even then.
 func (s *Setup) checksTokens() bool { return s.fenced() && s.first().Job.Kind != "provider" }
 
+// fencesWritesOnly reports whether the resource first learns of a token from a write. One that issues the
+// tokens knows each from the start.
+func (s *Setup) fencesWritesOnly() bool {
+	return !s.fencesReads() && s.first().Lock.Fence != lock.FromResource
+}
+
 // tokenIssuer names the source of the fencing tokens, as part of the key of a phrase.
 func (s *Setup) tokenIssuer() string {
 	source := s.first().Lock.Fence
@@ -230,7 +236,7 @@ func (s *Setup) noteKey(row *Row) string {
 		return "rows.unchecked." + row.Reason
 	case row.Fault == Own:
 		return "rows.title.own"
-	case row.State == Breaks && s.checksTokens() && !s.first().Lock.FenceOnRead && !row.CounterWentBack:
+	case row.State == Breaks && s.checksTokens() && s.fencesWritesOnly() && !row.CounterWentBack:
 		return "rows.note.unchecked-reads"
 	}
 	return ""
@@ -246,7 +252,6 @@ func (s *Setup) detailKeys(row *Row) (keys []string) {
 			keys = append(keys, key)
 		}
 	}
-	options := &s.first().Lock
 	wait := &row.Wait
 	exact := row.State == Breaks && s.expires() && !row.Inexact
 
@@ -290,7 +295,7 @@ func (s *Setup) detailKeys(row *Row) (keys []string) {
 	// What fencing does not prevent.
 	if s.checksTokens() {
 		add(row.State == Fenced, "two-holders")
-		add(row.lockFailed() && !row.CounterWentBack && !options.FenceOnRead, "writes-only")
+		add(row.lockFailed() && !row.CounterWentBack && s.fencesWritesOnly(), "writes-only")
 	}
 	return keys
 }
@@ -341,7 +346,7 @@ func (s *Setup) listAssumptions(say phrase.Catalog) []string {
 			assumed = append(assumed, say.Say("rows.assumes.keeps-working"))
 		}
 	}
-	if s.choosesReads() && s.fencesReads() {
+	if s.choosesReads() && s.fencesReads() && s.first().Lock.Fence != lock.FromResource {
 		assumed = append(assumed, say.Say("rows.assumes.reads"))
 	}
 	if s.checksTokens() {

@@ -27,7 +27,7 @@ func TestHeadlinesLeadWithTheData(t *testing.T) {
 	for _, tt := range []struct{ run, label, headline, why string }{
 		{"paused-redlock", "broken", "invoice-42 was charged twice.", "A paused for 12 s"},
 		{"paused-redlock fencing=on", "guarded", "A’s stale write was rejected.", "fencing token 1"},
-		{"paused-redlock resources.invoice-42.guard=fencing", "guarded", "No work was done, because no client has a fencing token.", "only if the lock also issues tokens"},
+		{"paused-redlock resources.invoice-42.guard=fencing", "guarded", "No work was done, because no client has a fencing token.", "each client must first get one"},
 		{"fenced-writer fencing=off", "broken", "B’s update was lost.", "A paused for 12 s"},
 		{"failover", "broken", "The item was oversold, with 2 sold from a stock of 1.", "n2 was promoted"},
 		{"first-lock clients.A.work.write_at=1.5s", "broken", "invoice-42 was charged twice.", "before committing"},
