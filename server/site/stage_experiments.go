@@ -96,7 +96,7 @@ func fencingDefault(sets []fieldset) string {
 // hasOwnControl reports whether the fencing switch, the panel or the shop takes the place of a field.
 func (x *stageView) hasOwnControl(f field) bool {
 	if f.Name == scenario.FencingParam {
-		return true
+		return !x.Stepped // the stepper hides the switch, and a guard alone rejects every write
 	}
 	if x.Panel != nil && x.Panel.replaces(f) {
 		return true

@@ -6,7 +6,7 @@ import "html/template"
 var lessonAfterRun = map[string]string{
 	"redlock-steps":         "when-redlock-breaks",
 	"redlock-steps-pause":   "fencing",
-	"redlock-steps-fencing": "do-you-need-redlock",
+	"redlock-steps-fencing": "locks-and-idempotency",
 	"redlock-steps-clock":   "when-redlock-breaks",
 }
 

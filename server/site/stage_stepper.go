@@ -15,6 +15,17 @@ func (x *stageView) addListings(events []trace.Event) {
 	x.Functions = sourcepane.JavaScript(x.view.Phrases, stepper.FirstScriptPane(causality.Pointers(events)))
 }
 
+// FollowsService reports whether a phone's code pane stays on the service while the lock's code runs.
+// The first of the stepper's runs has already shown that code.
+func (x *stageView) FollowsService() bool { return x.Stepped && x.Scenario != stepper.Scenarios[0] }
+
+// OffersFencing reports whether the stepper's ending offers the same run with fencing. The pause
+// has a tab for that.
+func (x *stageView) OffersFencing() bool { return x.Stepped && x.Scenario == "redlock-steps-clock" }
+
+// ResumeIcon returns the SVG path of the sign that resumes a client.
+func (x *stageView) ResumeIcon() string { return animation.TapIcon(tap.Resume) }
+
 // A tapSign explains one of the round icons in the picture.
 type tapSign struct {
 	Icon string // an SVG path around the origin

@@ -124,6 +124,16 @@ func (e *experiments) toggleFencing(original string) {
 	})
 }
 
+// addFencing shows the same faults with fencing on, as a new branch, and then calls onShown.
+func (e *experiments) addFencing(onShown func()) {
+	err := e.history.restart(func(r *run.Run) { setParam(r, run.Param{Name: fencingParam, Value: "on"}) })
+	if err != nil {
+		e.editor.showError(err)
+		return
+	}
+	e.editor.showNewBranch(&transition{happened: allEvents, onShown: onShown})
+}
+
 // beforeFirstWrite returns the time from which fencing makes a difference, or 0 if nobody writes.
 func beforeFirstWrite(events []*trace.Event) trace.Time {
 	const margin = 100 * trace.Millisecond // getting a token shifts the writes a little

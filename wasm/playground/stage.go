@@ -183,7 +183,7 @@ func New(v *figures.Viewer, figure figures.View, view View, page Page, scene fig
 		},
 		faultList: faultList{view: view, phrases: phrases, playback: &s.playback, history: &s.history, editor: &s.editor},
 		scenario:  scenarioStory{view: view, phrases: phrases, figure: f, playback: &s.playback},
-		stepper:   stepControls{view: view, phrases: phrases, figure: f, playback: &s.playback, tabs: &s.tabs},
+		stepper:   stepControls{view: view, phrases: phrases, figure: f, playback: &s.playback, tabs: &s.tabs, experiments: &s.experiments},
 		taps: taps{
 			phrases: phrases, figure: f, link: link,
 			playback: &s.playback, history: &s.history, switcher: &s.switcher, editor: &s.editor, replay: &s.replay,

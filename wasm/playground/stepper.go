@@ -1,12 +1,10 @@
 package playground
 
 import (
-	"slices"
 	"sort"
 	"strconv"
 	"strings"
 
-	"lockstep/sim/trace"
 	"lockstep/wasm/figures"
 	"lockstep/web/picture/draw"
 	"lockstep/web/playback/pacing"
@@ -24,11 +22,12 @@ const maxPressTime = 1300 * walltime.Millisecond
 // It writes the waypoints' captions, and publishes their lines and values for
 // web/static/stage/stepper.js.
 type stepControls struct {
-	view     View
-	phrases  phrase.Catalog
-	figure   *figures.Figure
-	playback *playback
-	tabs     *tabs
+	view        View
+	phrases     phrase.Catalog
+	figure      *figures.Figure
+	playback    *playback
+	tabs        *tabs
+	experiments *experiments
 
 	// A cache, which visible keeps up to date with the shown run.
 	script    *pacing.Script     // the one that offered and waypoints describe
@@ -102,7 +101,7 @@ func (s *stepControls) finishPress() {
 	}
 }
 
-// move handles the stepper's buttons. arg is "back", "on" or "pause-end".
+// move handles the stepper's buttons. arg is "back", "on", "pause-end" or "add-fencing".
 func (s *stepControls) move(arg string) {
 	retry := func() {
 		s.move(arg)
@@ -119,6 +118,8 @@ func (s *stepControls) move(arg string) {
 	switch arg {
 	case "pause-end":
 		s.skipPause()
+	case "add-fencing":
+		s.experiments.addFencing(s.showOpening)
 	case "back":
 		s.stepBack()
 	default:
@@ -133,20 +134,12 @@ func (s *stepControls) skipPause() {
 	}
 }
 
-// skipPauseOf jumps to the waypoint at which a client next resumes, and reports whether there is one.
-func (s *stepControls) skipPauseOf(client string) bool {
-	l := s.playback.shown
-	resumes := func(w stepper.Waypoint) bool {
-		e := l.events[w.Seq]
-		return w.Seq >= l.player.Happened() && e.Kind == trace.Heal && e.What == trace.WhatPause && e.Who == client
+// showOpening goes to where a prepared run opens, once the shown run has loaded.
+func (s *stepControls) showOpening() {
+	if s.playback.deferUntilComplete(s.showOpening) {
+		return
 	}
-
-	i := slices.IndexFunc(s.waypoints, resumes)
-	if i < 0 {
-		return false
-	}
-	s.playback.pauseAtEvent(s.waypoints[i].Seq)
-	return true
+	s.playback.pauseAt(stepper.Opening(s.playback.shown.events))
 }
 
 // stepBack jumps to the last waypoint before the step that is shown.
@@ -230,6 +223,7 @@ func (s *stepControls) draw(state stepState) {
 	setFlag(s.view, Whole, "data-at-waypoint", state.stepping)
 	setFlag(s.view, Whole, "data-in-pause", state.stepping && state.waypoint.PauseEnd > 0)
 	setFlag(s.view, Whole, "data-before-faults", state.stepping && state.waypoint.BeforeFaults)
+	setFlag(s.view, Whole, "data-can-write-first", state.stepping && state.waypoint.CanWriteFirst)
 	if state.waypoint == nil {
 		return
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/sim/causality"
 	"lockstep/sim/trace"
 	"lockstep/wasm/figures"
 	"lockstep/web/playback/pacing"
@@ -62,7 +63,7 @@ func TestPreparedRuns(t *testing.T) {
 		"redlock-steps":         {"survive a node’s crash. These 5 nodes are independent Redis servers.", "A holds the lock and works. A who-a hold"},
 		"redlock-steps-pause":   {"A has already acquired the lock and read an unpaid invoice", "twice"},
 		"redlock-steps-fencing": {"A has already acquired the lock, got fencing token 1, and read", "lower-token fencing token 1 < highest 2"},
-		"redlock-steps-clock":   {"A has acquired the lock on only 3 of 5 nodes", "The check passes, with 2.8 s left. Yet only 2 of 5 nodes"},
+		"redlock-steps-clock":   {"A partition cut A off from n4 and n5, so it locked only 3 of 5 nodes", "The check passes, with 2.8 s left. Yet only 2 of 5 nodes"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newStepper(t, name, "")
@@ -114,7 +115,7 @@ func TestBackRetracesStep(t *testing.T) {
 		if got := strings.Count(all, "no quorum"); got != failures {
 			t.Errorf("%s has %d failed attempts, want %d", name, got, failures)
 		}
-		if marked := strings.Contains(all, string(stepper.ObtainFence)); marked != strings.HasSuffix(name, "fencing") {
+		if marked := strings.Contains(all, string(stepper.IssueToken)); marked != strings.HasSuffix(name, "fencing") {
 			t.Errorf("%s marks the fencing lines: %v", name, marked)
 		}
 	}
@@ -156,18 +157,55 @@ func TestPauseShowsAtOnceAfterAViolation(t *testing.T) {
 	r.wantWaypoint("B pauses")
 }
 
-func TestATapOnAPausedClientGoesToItsResume(t *testing.T) {
-	for _, name := range []string{"redlock-steps-pause", "redlock-steps-fencing"} {
-		t.Run(name, func(t *testing.T) {
-			r := newStepper(t, name, "")
-			r.stepUntil("A pauses")
+func TestResumeEndsAScriptedPauseAtOnce(t *testing.T) {
+	for _, tt := range []struct{ name, scenario, at, then, charged string }{
+		{"without fencing", "redlock-steps-pause", "A pauses", "A charges", "A"},
+		{"before B's token", "redlock-steps-fencing", "expires", "The charge succeeds", "A"},
+		{"after B's token", "redlock-steps-fencing", "B gets fencing token 2", "fencing token 1 < highest 2", "B"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			r := newStepper(t, tt.scenario, "")
+			r.stepUntil(tt.at)
+			if !r.view.has(Whole, "data-can-write-first") {
+				t.Error("there is no hint that A can write first")
+			}
+			before := r.f.Player().State().T
 			r.do("tap", "client:A")
 			r.wantWaypoint("A resumes")
-			if r.view.open != Whole {
-				t.Errorf("dialog %d is open, want none", r.view.open)
+			if got := r.f.Player().State().T; got != before+1 {
+				t.Errorf("A resumes at %v, want directly after %v", got, before)
 			}
+			r.stepUntil(tt.then)
+			r.wantOnlyCharge(tt.charged)
 		})
 	}
+}
+
+func TestResumeEndsBothATappedAndAScriptedPause(t *testing.T) {
+	r := newStepper(t, "redlock-steps-fencing", "")
+	r.stepUntil("The check passes")
+	r.do("tap", "client:A")
+	r.stepUntil("expires")
+	r.do("tap", "client:A")
+	r.wantWaypoint("A resumes")
+	r.wantOnlyCharge("A")
+}
+
+func (r *harness) wantOnlyCharge(client string) {
+	r.Helper()
+	if charges := causality.AppliedWrites(r.s.playback.shown.events, ""); len(charges) != 1 || charges[0].Who != client {
+		r.Errorf("the charges are %v, want one by %s", charges, client)
+	}
+}
+
+func TestFencingSurvivesTheClockJump(t *testing.T) {
+	r := newStepper(t, "redlock-steps-clock", "")
+	r.key("End")
+	r.do("waypoint", "add-fencing")
+	r.wantWaypoint("It got fencing token 1")
+	r.stepUntil("n3’s clock jumps")
+	r.stepUntil("fencing token 1 < highest 2")
+	r.wantOnlyCharge("B")
 }
 
 func TestTheValiditySaysHowLongTheLockIsReliable(t *testing.T) {

@@ -1,6 +1,8 @@
 package playground
 
 import (
+	"slices"
+
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/wasm/figures"
@@ -121,12 +123,19 @@ func (t *taps) tapInStepper(target taptarget.Thing) {
 	}
 	t.stepper.finishPress()
 
-	actions, fault := t.current().TapAfter(target, t.playback.shown.player.Happened())
+	happened := t.playback.shown.player.Happened()
+	actions, fault := t.current().TapAfter(target, happened)
+	var params []run.Param
+	if shortened, length, resumed := t.current().EndScriptedPause(target, happened); resumed != nil {
+		actions = shortened
+		fault = resumed
+		params = append(params, length)
+	}
 	if fault == nil {
-		t.tapWithoutFault(target)
+		t.faults.openTarget(target.String())
 		return
 	}
-	if err := t.setActions(actions); err != nil {
+	if err := t.setActions(actions, params...); err != nil {
 		t.editor.showError(err)
 		return
 	}
@@ -138,17 +147,18 @@ func (t *taps) tapInStepper(target taptarget.Thing) {
 	}
 }
 
-// tapWithoutFault handles a tap in the stepper that changes no action. A pause that the scenario
-// defines cannot be shortened, so a tap on its client skips to where that client resumes.
-func (t *taps) tapWithoutFault(target taptarget.Thing) {
-	if target.Kind == taptarget.Client && t.stepper.skipPauseOf(target.Name) {
-		return
-	}
-	t.faults.openTarget(target.String())
+// setActions replaces the current run's actions, and sets the given parameters.
+func (t *taps) setActions(actions []run.Action, params ...run.Param) error {
+	return t.history.revise(t.playback.shown.keepingSleepEnds(func(r *run.Run) {
+		r.Actions = actions
+		for _, p := range params {
+			setParam(r, p)
+		}
+	}))
 }
 
-func (t *taps) setActions(actions []run.Action) error {
-	return t.history.revise(t.playback.shown.keepingSleepEnds(func(r *run.Run) { r.Actions = actions }))
+func setParam(r *run.Run, p run.Param) {
+	r.Params = append(slices.DeleteFunc(r.Params, func(old run.Param) bool { return old.Name == p.Name }), p)
 }
 
 // current returns the current branch with the shown trace, which is valid up to the pending taps.

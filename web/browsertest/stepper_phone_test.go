@@ -115,11 +115,12 @@ func TestStepperShowsSevenLinesOnAPhone(t *testing.T) {
 	const visibleLines = `(list => Math.floor(list.getBoundingClientRect().height / parseFloat(getComputedStyle(list).lineHeight) + .05))(
 		[...document.querySelectorAll("#code-pane ol")].find(list => list.checkVisibility()))`
 
-	for _, language := range []string{"js", "go"} {
+	g.waitShown(".function-name", "acquire()")
+	for language, want := range map[string]int{"js": 6, "go": 7} { // the function's name is the seventh of the JavaScript
 		g.clickOn("#stage .more")
 		g.clickOn("#tools [data-language=" + language + "]")
-		if got := eval[int](g.tab, visibleLines); got < 7 {
-			t.Errorf("the %s listing shows %d lines, want at least 7", language, got)
+		if got := eval[int](g.tab, visibleLines); got < want {
+			t.Errorf("the %s listing shows %d lines, want at least %d", language, got, want)
 		}
 	}
 }
@@ -172,4 +173,15 @@ func TestSteppersChartFollowsTheHeightOfItsSpace(t *testing.T) {
 	taller.height += 150
 	g.resize(taller)
 	g.wait(fillsItsSpace)
+}
+
+func TestSteppersChartIsLegibleOnAPhonesSide(t *testing.T) {
+	t.Parallel()
+	g := waitStage(open(t, serve(t).address+"ms/play/redlock-steps-fencing", screen{width: 740, height: 340, reducedMotion: true}))
+	g.press(kb.End)
+	g.waitOnFirstScreen(".fencing-limit")
+	g.waitOnFirstScreen(".next-lesson")
+	if got := eval[stepperLayout](g.tab, measureStepper).LabelSize; got < 10 {
+		t.Errorf("the chart's labels have %.2f px, want at least 10", got)
+	}
 }

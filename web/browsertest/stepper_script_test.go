@@ -55,7 +55,9 @@ func TestStepperShowsTheRaceInTheService(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			g := waitStage(open(t, f.address+tt.lang+"/play/redlock-steps-pause", tt.screen))
 			g.waitOnFirstScreen(".step-signs")
-			g.pressStep(6)
+			g.pressStep(4)
+			g.waitLine("call-acquire", "B  const lock")
+			g.pressStep(2)
 
 			g.waitLine("charge", "BA      await db.charge(id);B: ")
 			g.waitLine("stop-before-charge", "if (hasExpired(lock)) return;A: false")
@@ -70,16 +72,15 @@ func TestStepperShowsTheRaceInTheService(t *testing.T) {
 func TestStepperShowsTheDatabasesCheck(t *testing.T) {
 	t.Parallel()
 	f, phone := serve(t), smallPhone
-	phone.height = 667 // a shorter one omits the heading
 
 	for functions, size := range map[string]screen{"service check": stepperLaptop, "check": phone} {
 		g := waitStage(open(t, f.address+"en/play/redlock-steps-fencing", size))
-		g.pressStep(7)
-		g.waitLine("higher-token", "B    highest = token;")
+		g.pressStep(5)
+		g.waitLine("issue-token", "B  return ++highest;")
 		g.waitShown("[data-function=check] .file span", map[string]string{"service check": "to checkToken", "check": "checkToken()"}[functions])
 		g.waitFunctions(functions)
 
-		g.pressStep(4)
+		g.pressStep(6)
 		g.waitLine("lower-token", "A    throw")
 		g.waitFunctions(functions)
 	}
@@ -143,7 +144,7 @@ func TestStepperShowsWholeRowsOnAPhone(t *testing.T) {
 			g.wait(cutRows + ".length === 0")
 
 			g.pressStep(5)
-			g.waitLine("obtain-fence", "B    const token")
+			g.waitLine("issue-token", "B  return ++highest;")
 			g.wait(cutRows + ".length === 0")
 		})
 	}

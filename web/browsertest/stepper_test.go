@@ -58,6 +58,10 @@ func TestStepperJourney(t *testing.T) {
 		step(run.presses)
 		g.waitShown(".step-caption, #code-pane samp", run.harm)
 	}
+	g.press(kb.End)
+	g.enterOn(".add-fencing")
+	g.waitShown(".step-caption", "got fencing token 1")
+	g.wait(fmt.Sprintf("document.activeElement.matches(%q)", stepButton))
 	g.clickOn(".series [data-do=start-over]")
 	g.waitShown(".step-caption", "in your database")
 }

@@ -120,7 +120,7 @@ var comparedRuns = []comparedRun{
 	{
 		name: "fencing of writes only, and B pauses too", scenario: "redlock-steps-fencing",
 		params: "lock.stop_at_validity=false lock.fence_on_read=false", faults: pauseBAtItsRead,
-		decisions: "A 5 true, B 5 true", charges: 2,
+		decisions: "A 5 true, B 5 true", charges: 1,
 	},
 	{
 		name: "a late fencing token", scenario: "redlock-steps-fencing", faults: pauseAAtItsToken,
@@ -301,6 +301,9 @@ type fencedRequest struct {
 	token  int
 }
 
+// newToken stands for a request that gets a token, instead of reading.
+const newToken = 0
+
 // sequences returns every sequence of n of the requests.
 func sequences(requests []fencedRequest, n int) (all [][]fencedRequest) {
 	if n == 0 {
@@ -320,10 +323,14 @@ func TestListedCheckAgreesWithCheckFence(t *testing.T) {
 		requests []fencedRequest
 	}{
 		"each token has one client": {nil, []fencedRequest{{"A", 1}, {"B", 2}, {"A", 3}}},
+		"the database counts":       {[]stepper.Trait{stepper.DatabaseCounts}, []fencedRequest{{"A", newToken}, {"A", 1}}},
 		"tokens repeat":             {[]stepper.Trait{stepper.TokensRepeat}, []fencedRequest{{"A", 1}, {"B", 1}, {"A", 2}, {"B", 2}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, sequence := range sequences(tt.requests, 4) {
+				if slices.Contains(tt.traits, stepper.DatabaseCounts) && sequence[0].token != newToken {
+					continue // nobody has a token before the database has issued one
+				}
 				want := acceptedInGo(t, sequence)
 				if got := acceptedInJavaScript(t, listedCode(tt.traits, checkSource), sequence); !slices.Equal(got, want) {
 					t.Errorf("of %v, the JavaScript accepts %v, want %v", sequence, got, want)
@@ -340,6 +347,10 @@ func acceptedInGo(t *testing.T, requests []fencedRequest) (accepted []bool) {
 		t.Fatal(err)
 	}
 	for _, r := range requests {
+		if r.token == newToken {
+			invoice.Do(r.client, []string{"NUMBER"})
+			continue
+		}
 		accepted = append(accepted, invoice.Do(r.client, []string{"READ", "FENCE", strconv.Itoa(r.token)}).OK)
 	}
 	return accepted
@@ -352,6 +363,10 @@ func acceptedInJavaScript(t *testing.T, check string, requests []fencedRequest) 
 		t.Fatal(err)
 	}
 	for _, r := range requests {
+		if r.token == newToken {
+			_, _ = vm.RunString("nextFencingToken()") // a failure shows in the later checks
+			continue
+		}
 		_, err := vm.RunString(fmt.Sprintf("checkToken(%d, %q)", r.token, r.client))
 		accepted = append(accepted, err == nil)
 	}

@@ -52,6 +52,7 @@ var labels = []struct {
 	{"requestFence", stepper.ObtainFence, stepper.Fence},
 	{"held.fence == 0", stepper.CheckLock, ""},
 
+	{"r.highest.value + 1", stepper.IssueToken, stepper.Slot(stepper.IssueToken)},
 	{"case token >", stepper.HigherToken, stepper.Slot(stepper.HigherToken)},
 	{"r.highest =", stepper.HigherToken, ""},
 	{"case token <", stepper.LowerToken, stepper.Slot(stepper.LowerToken)},
@@ -67,7 +68,7 @@ var (
 	comment     = regexp.MustCompile(`// (\w+).*`)
 )
 
-// All returns the listings of Redlock, of the request for a fencing token, and of the resource's check of that token.
+// All returns the listings of Redlock, of the request for a fencing token, and of the resource's counter and check.
 func All(phrases phrase.Catalog) []Listing {
 	redlock, _ := lock.Source(stepper.LockFile)
 	lockPath := "sim/lock/" + stepper.LockFile
@@ -77,7 +78,7 @@ func All(phrases phrase.Catalog) []Listing {
 	return []Listing{
 		listing(lockPath, redlock, "site.stepper.lock", "acquire", "release"),
 		listing(lockPath, redlock, "site.stepper.fence", "fence"),
-		listing("sim/resource/guard.go", resource.GuardSource(), "site.stepper.guard", "checkFence"),
+		listing("sim/resource/guard.go", resource.GuardSource(), "site.stepper.guard", "checkFence", "nextFence"),
 	}
 }
 

@@ -18,7 +18,7 @@ type Playback struct {
 	Compact bool
 
 	// Stepping says that the stepper has the caption, which describes the events from number Opens on.
-	// It also offers Resume on a client that the scenario has paused, because the stepper can skip that pause.
+	// It also offers Resume on a client that the scenario has paused, because the stepper can shorten that pause.
 	Stepping bool
 	Opens    int
 

@@ -2,30 +2,29 @@ package stepper
 
 import (
 	"strconv"
-	"strings"
 
 	"lockstep/sim/trace"
 )
 
-// issuedToken returns the fencing token in a message, and reports whether the message is a reply that has one.
-func issuedToken(send *trace.Event) (token string, ok bool) {
-	if send == nil || send.Purpose != trace.ToNumber || !send.OK {
-		return "", false
-	}
-	return strings.CutPrefix(send.Reply, "(integer) ")
-}
-
 // addToken adds a waypoint if e delivers the fencing token that a client is waiting for.
 func (b *builder) addToken(c *client, e *trace.Event) {
-	token, issued := issuedToken(b.sent[e.Msg])
-	if e.Kind != trace.Deliver || !issued || c.phase != trace.PhaseNumber {
+	reply := b.sent[e.Msg]
+	if e.Kind != trace.Deliver || reply == nil || reply.IssuedFence() == 0 || c.phase != trace.PhaseNumber {
 		return
 	}
 
-	request := b.sent[requestOf(e.Msg)]
-	c.attempt.values = []Value{{Fence, b.phrases.Say("step.token.value", "n", token)}}
-	b.add(c, e, ObtainFence, caption{"step.token.ask", "step.token"}, "issuer", request.To, "n", token)
-	b.last().Opens = request.Seq
+	token := strconv.FormatInt(reply.IssuedFence(), 10)
+	value := b.phrases.Say("step.token.value", "n", token)
+	c.attempt.values = []Value{{Fence, value}}
+	b.add(c, e, ObtainFence, caption{"step.token.ask", "step.token"}, "issuer", reply.From, "n", token)
+	w := b.last()
+	w.Opens = b.sent[requestOf(e.Msg)].Seq
+
+	if issuer := b.state.Resource(reply.From); issuer != nil && issuer.Guard == "fencing" {
+		w.Result = b.phrases.Say("step.token.highest", "who", string(c.ID), "n", token)
+		w.Positions[0].Block = IssueToken
+		w.Values = []Value{{Slot(IssueToken), value}}
+	}
 }
 
 // addOverruled adds the waypoint for an attempt's second Decide event, with which a client gives up
@@ -90,17 +89,20 @@ func (b *builder) readFenceCheck(e *trace.Event) {
 	}
 }
 
-// showReadCheck rewords the last waypoint, at which c gets the reply to its read, if that read has raised
-// the highest token. From then on the earlier holder is rejected, whether or not c ever writes.
+// showReadCheck rewords the last waypoint, at which c gets the reply to its read, if the resource has checked
+// that read's token. A token from another source than the resource is new to it, and becomes the highest.
 func (b *builder) showReadCheck(c *client, resource string) {
-	if c.check == nil || c.check.block != HigherToken {
+	if c.check == nil {
 		return
 	}
 	b.showCheck(c)
 
 	w := b.last()
 	w.Lead = b.phrases.Say("step.read.fenced", "who", string(c.ID), "resource", resource, "n", c.check.token)
-	w.Result = b.phrases.Say("step.token.raised", "n", c.check.token)
+	w.Result = b.phrases.Say("step.token.accepted")
+	if c.check.block == HigherToken {
+		w.Result = b.phrases.Say("step.token.raised", "n", c.check.token)
+	}
 }
 
 // showCheck makes the last waypoint show the case of c's check that applies.

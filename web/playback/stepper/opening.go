@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"lockstep/sim/trace"
+	"lockstep/web/text/words"
 )
 
 // Opening returns the time at which a prepared run opens: that of the last event before the instant
@@ -50,13 +51,35 @@ func (b *builder) opensAtRead(c *client, e *trace.Event) bool {
 func (b *builder) introduceHolder(c *client) {
 	who := string(c.ID)
 	w := b.last()
-	switch votes := c.attempt.granted; {
+	votes := c.attempt.granted
+	cutOff := b.cutOffAtStart(c)
+	args := []string{"who", who, "n", strconv.Itoa(votes), "of", strconv.Itoa(len(c.Nodes)), "nodes", words.List(b.phrases, cutOff)}
+	partitioned := len(cutOff) > 0 && votes+len(cutOff) == len(c.Nodes)
+	switch {
+	case partitioned && c.check != nil:
+		w.Lead = b.phrases.Say("step.opening.partition.fenced", append(args, "token", c.check.token)...)
+	case partitioned:
+		w.Lead = b.phrases.Say("step.opening.partition", args...)
 	case c.check != nil:
 		w.Lead = b.phrases.Say("step.opening.fenced", "who", who, "n", c.check.token)
 	case votes < len(c.Nodes):
-		w.Lead = b.phrases.Say("step.opening.partial", "who", who, "n", strconv.Itoa(votes), "of", strconv.Itoa(len(c.Nodes)))
+		w.Lead = b.phrases.Say("step.opening.partial", args...)
 	default:
 		w.Lead = b.phrases.Say("step.opening", "who", who)
 	}
 	w.Result = b.phrases.Say("step.press")
+}
+
+// cutOffAtStart returns the nodes that a partition separates from c when the run begins.
+func (b *builder) cutOffAtStart(c *client) (nodes []string) {
+	for _, node := range c.Nodes {
+		link := trace.LinkName(string(c.ID), string(node))
+		cuts := func(e *trace.Event) bool {
+			return e.T == 0 && e.What == trace.WhatPartition && slices.Contains(e.Links, link)
+		}
+		if slices.ContainsFunc(b.events, cuts) {
+			nodes = append(nodes, string(node))
+		}
+	}
+	return nodes
 }

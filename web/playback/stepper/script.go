@@ -14,7 +14,7 @@ type ScriptPane struct {
 	Marks     []Mark     // first those of the client that has moved last, from its innermost call outward
 	Values    []Value    // of that client, in the function in which it is
 	Notes     []Note
-	Highest   string // the highest fencing token that the resource has seen, in words
+	Highest   string // the highest fencing token that the resource has issued or seen, in words
 }
 
 // A Function is a part of the JavaScript listing.

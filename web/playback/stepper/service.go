@@ -45,6 +45,7 @@ func addScriptPanes(points []Waypoint, events []*trace.Event, phrases phrase.Cat
 		r.read(e)
 		for ; len(points) > 0 && points[0].Seq <= e.Seq; points = points[1:] {
 			points[0].Script = r.pane(&points[0])
+			points[0].CanWriteFirst = !r.charged && slices.ContainsFunc(r.callers, r.pausedBeforeCharge)
 			r.explainResume(&points[0], e)
 		}
 		r.returnFromCall(e) // after the waypoint, which still shows the call's last line
@@ -68,8 +69,8 @@ func (r *serviceReader) read(e *trace.Event) {
 	if e.Kind == trace.Expire {
 		r.noteExpiry(e)
 	}
-	if token, issued := issuedToken(e); issued && e.Kind == trace.Send {
-		r.tokens[e.Msg] = token
+	if token := e.IssuedFence(); token > 0 {
+		r.tokens[e.Msg] = strconv.FormatInt(token, 10)
 	}
 	r.state.Apply(e)
 
@@ -236,6 +237,10 @@ func (r *serviceReader) noteCharge(c *caller, e *trace.Event) {
 		r.charged = true
 		c.note(Charge, r.phrases.Say("step.note.charged"))
 	}
+}
+
+func (r *serviceReader) pausedBeforeCharge(c caller) bool {
+	return c.checked && r.state.Clients[c.index].Paused
 }
 
 // explainResume adds to the caption of a client that resumes with a status that is no longer true.

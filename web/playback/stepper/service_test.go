@@ -104,14 +104,14 @@ func TestScriptPane(t *testing.T) {
 		},
 		{
 			"the token is the service's own step", "redlock-steps-fencing", "A gets fencing token 1",
-			`[service check] A obtain-fence; A acquired, A 1`,
+			`[service check] A issue-token, A obtain-fence; A acquired, A 1`,
 		},
 		{
 			"the service checks the lock after the token", "redlock-steps-fencing", "A holds the lock and works",
 			`[service check] A check-lock; A acquired, A 1`,
 		},
 		{
-			"the read raises the highest token", "redlock-steps-fencing", "raises the highest fencing token to 2",
+			"the read raises the highest token if Redis issued it", "redlock-steps-fencing lock.fence=redis", "raises the highest fencing token to 2",
 			`[service check] B higher-token, B read-status, A charge paused; A lock expired, A 1, A "unpaid", A false, 7.8 s left, B acquired, B 2, B "unpaid"`,
 		},
 		{
@@ -214,7 +214,7 @@ func pausedAtEachStep(t *testing.T, settings string) map[string][]*trace.Event {
 	return traces
 }
 
-// With its check of the lock, a paused B may give up after its read has shut A out, and then nobody charges.
+// With its check of the lock, a paused B may give up after its token has shut A out, and then nobody charges.
 func TestFencingNeverChargesTwice(t *testing.T) {
 	for name, events := range pausedAtEachStep(t, "redlock-steps-fencing") {
 		if got := len(causality.AppliedWrites(events, "")); got > 1 {
@@ -223,17 +223,22 @@ func TestFencingNeverChargesTwice(t *testing.T) {
 	}
 }
 
-func TestFencingChargesOnceWhoeverPauses(t *testing.T) {
-	for name, events := range pausedAtEachStep(t, "redlock-steps-fencing lock.stop_at_validity=false") {
-		if got := len(causality.AppliedWrites(events, "")); got != 1 {
-			t.Errorf("%s: got %d charges, want 1", name, got)
+// The database issues the tokens, so it needs none on reads.
+func TestFencingChargesOnceUnlessBothGiveUp(t *testing.T) {
+	for name, events := range pausedAtEachStep(t, "redlock-steps-fencing lock.stop_at_validity=false lock.fence_on_read=false") {
+		want := 1
+		if strings.HasPrefix(name, "B pauses") && strings.Contains(name, "B gets fencing token") {
+			want = 0 // B's token has shut A out, and B then finds that its own lock has expired
+		}
+		if got := len(causality.AppliedWrites(events, "")); got != want {
+			t.Errorf("%s: got %d charges, want %d", name, got, want)
 		}
 	}
 }
 
 // This is the control of the test above.
 func TestFencingOfWritesAloneCanChargeTwice(t *testing.T) {
-	for _, events := range pausedAtEachStep(t, "redlock-steps-fencing lock.stop_at_validity=false lock.fence_on_read=false") {
+	for _, events := range pausedAtEachStep(t, "redlock-steps-fencing lock.stop_at_validity=false lock.fence=redis lock.fence_on_read=false") {
 		if len(causality.AppliedWrites(events, "")) == 2 {
 			return
 		}

@@ -35,15 +35,16 @@ const (
 	CheckLock      Block = "check-lock"   // after the fencing token has come
 )
 
-// The cases of the resource's check of a fencing token. Each has a [Slot] of the same name.
+// The resource's counter of fencing tokens, and the cases of its check. Each has a [Slot] of the same name.
 const (
+	IssueToken  Block = "issue-token"
 	HigherToken Block = "higher-token"
 	LowerToken  Block = "lower-token"
 	RivalsToken Block = "rivals-token"
 	SameToken   Block = "same-token"
 )
 
-var checkBlocks = []Block{HigherToken, LowerToken, RivalsToken, SameToken}
+var checkBlocks = []Block{IssueToken, HigherToken, LowerToken, RivalsToken, SameToken}
 
 // A Slot is the place for a value beside a source line.
 type Slot string
@@ -75,14 +76,15 @@ type Position struct {
 
 // A Waypoint is the outcome of one press.
 type Waypoint struct {
-	Opens        int        // the first event that the caption describes, such as the Send of a request
-	Seq          int        // the last event that has happened
-	Lead, Result string     // the two sentences of the caption; Lead may be empty
-	Positions    []Position // of the clients that have started, first the one that has moved last
-	Values       []Value    // of that client
-	PauseEnd     int        // the index of the next waypoint at which a client that is paused here has resumed; 0 if none
-	BeforeFaults bool       // no fault has happened yet, besides those that set the scenario up
-	Script       ScriptPane
+	Opens         int        // the first event that the caption describes, such as the Send of a request
+	Seq           int        // the last event that has happened
+	Lead, Result  string     // the two sentences of the caption; Lead may be empty
+	Positions     []Position // of the clients that have started, first the one that has moved last
+	Values        []Value    // of that client
+	PauseEnd      int        // the index of the next waypoint at which a client that is paused here has resumed; 0 if none
+	BeforeFaults  bool       // no fault has happened yet, besides those that set the scenario up
+	CanWriteFirst bool       // a paused client would send its charge if it resumed, and nobody has charged yet
+	Script        ScriptPane
 
 	assignments []assignment // of an attempt that takes this one press
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/sim/filter"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/playground/taptarget"
@@ -34,6 +35,30 @@ func (r Run) TapAfter(target taptarget.Thing, happened int) ([]run.Action, *trac
 	}
 	event.Seq = r.indexOfTap(happened, event.T)
 	return actions, event
+}
+
+// EndScriptedPause is TapAfter for a client that the scenario has paused. No action can end that pause, so it
+// also returns the parameter that shortens it. The event is nil if the target is not in such a pause.
+//
+// The trace does not number the scenario's faults. They are taken to be listed in the order in which they apply.
+func (r Run) EndScriptedPause(target taptarget.Thing, happened int) ([]run.Action, run.Param, *trace.Event) {
+	past := r.upTo(happened)
+	at := r.Events[happened-1].T + 1
+	resume := toggle(past.stateBefore(at), target)
+
+	scripted := filter.All(past.Events, func(e *trace.Event) bool { return e.Kind == trace.Fault && e.By == trace.ByScenario })
+	i := slices.IndexFunc(scripted, func(e *trace.Event) bool {
+		return e.What == trace.WhatPause && e.Who == resume.Who && e.T.Add(e.Lasts) >= at
+	})
+	if resume.Kind != Resume || i < 0 {
+		return nil, run.Param{}, nil
+	}
+	length := run.Param{Name: "faults." + strconv.Itoa(i) + ".pause.for", Value: at.Sub(scripted[i].T).String()}
+
+	actions, _ := past.shorten(resume, at) // a tap may have paused the client too
+	event := resume.event(at)
+	event.Seq = r.indexOfTap(happened, at)
+	return actions, length, event
 }
 
 // indexOfTap returns the index of the event of a tap that applies at a time, after that many events. It

@@ -49,7 +49,7 @@ func On(st *trace.State, target taptarget.Thing) Tap {
 	began := st.Latest(func(e *trace.Event) bool {
 		return e.Kind == trace.Fault && e.Who == t.Who && e.What == t.action.Verb.String()
 	})
-	if began != nil && began.By == trace.ByScenario { // only an action can be shortened
+	if began != nil && began.By == trace.ByScenario { // only the stepper ends it: see Run.EndScriptedPause
 		return Tap{}
 	}
 	return t

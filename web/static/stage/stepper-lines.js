@@ -118,6 +118,20 @@ function roundToRow(list, offset) {
 /** @type {(list: HTMLElement) => HTMLElement[]} */
 function linesToReveal(list) {
   const current = all("[aria-current]", list);
+  if (current.length > 0 && list.closest('[data-function="check"]')) {
+    return fromSignature(list, current);
+  }
   const race = RACE_BLOCKS.flatMap((block) => linesOf(list, block));
   return race.includes(current[0]) ? race : current;
+}
+
+/**
+ * Extends lines back to the start of their function. The database has two short ones in one list.
+ * @type {(list: HTMLElement, lines: HTMLElement[]) => HTMLElement[]}
+ */
+function fromSignature(list, lines) {
+  const shown = all("li:not([hidden])", list);
+  const before = shown.slice(0, shown.indexOf(lines[0]));
+  const signature = before.findLastIndex((line) => line.textContent.trim().startsWith("function"));
+  return [...before.slice(signature), ...lines];
 }

@@ -73,6 +73,9 @@ function chooseFunctions(listing, names, innermostLine) {
   const sections = all("section", listing);
   for (const section of sections) section.hidden = !names.includes(section.dataset.function ?? "");
 
-  const running = innermostLine?.closest("section") ?? find("section:not([hidden])", listing);
+  const first = find("section:not([hidden])", listing);
+  const innermost = innermostLine?.closest("section") ?? first;
+  const followsService = "followsService" in listing.dataset && names.includes("service");
+  const running = followsService && innermost?.dataset.function !== "check" ? first : innermost;
   for (const section of sections) section.toggleAttribute("data-running", section === running);
 }

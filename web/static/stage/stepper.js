@@ -79,8 +79,8 @@ function drawGoListing(listing, state) {
 }
 
 /**
- * The buttons that open the stepper, leave it and skip a pause disappear when they are pressed.
- * The focus must not be lost with them.
+ * The buttons that open the stepper, leave it, skip a pause and add fencing disappear when they
+ * are pressed. The focus must not be lost with them.
  * @param {HTMLElement} stage
  */
 function keepFocus(stage) {
@@ -97,7 +97,7 @@ function keepFocus(stage) {
     if (open) focus(STEP_BUTTON);
     else if (!isTabFocused()) focus(TOOLS_BUTTON);
   });
-  for (const button of all(".skip-pause", stage)) {
+  for (const button of all(".skip-pause, .add-fencing", stage)) {
     button.addEventListener("click", () => focus(STEP_BUTTON));
   }
 }
