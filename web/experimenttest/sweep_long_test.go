@@ -71,14 +71,20 @@ func sweep(t *testing.T, prepared run.Run, pairs int) {
 	l := &lab{T: t, engine: world.NewEngine(), phrases: coursetest.Phrases(t, "en"), failures: map[string][]string{}}
 	defer l.engine.Close()
 
-	singles := l.taps(l.check(prepared))
+	untapped := l.check(prepared)
+	things := targets(untapped.events[0])
+	var singles []run.Run
+	for _, at := range l.steps(untapped) {
+		singles = append(singles, at.taps(things)...)
+	}
 	for _, single := range testenv.Sample(singles, 4) {
 		l.check(single)
 	}
 
 	rng := rand.New(rand.NewPCG(1, uint64(len(singles))))
 	for range testenv.SampleSize(pairs, 4) {
-		if seconds := l.taps(l.play(singles[rng.IntN(len(singles))])); len(seconds) > 0 {
+		if steps := l.steps(l.play(singles[rng.IntN(len(singles))])); len(steps) > 0 {
+			seconds := steps[rng.IntN(len(steps))].taps(things)
 			l.check(seconds[rng.IntN(len(seconds))])
 		}
 	}
@@ -140,31 +146,57 @@ func (l *lab) check(r run.Run) experiment {
 	return x
 }
 
-// taps returns the runs that one more tap makes, at any step from the last tap on.
-func (l *lab) taps(x experiment) (runs []run.Run) {
-	current := tap.Run{Actions: x.run.Actions, Events: x.events}
-	add := func(actions []run.Action, fault *trace.Event) {
-		if fault != nil {
-			runs = append(runs, run.Run{Scenario: x.run.Scenario, Params: x.run.Params, Actions: actions})
-		}
-	}
+// A step is a moment of an experiment. It returns the run after a tap on a target, and the event that the tap
+// causes, which is nil if it has no effect.
+type step func(taptarget.Thing) (run.Run, *trace.Event)
 
-	things := targets(x.events[0])
-	if shop.Is(x.events[0]) {
-		for _, at := range shopSteps(x) {
-			for _, target := range things {
-				add(current.Tap(target, at))
-			}
-		}
-		return runs
-	}
-
-	for _, happened := range l.stepperSteps(x) {
-		for _, target := range things {
-			add(current.TapAfter(target, happened))
+// taps returns the run of each tap that has an effect.
+func (s step) taps(things []taptarget.Thing) (runs []run.Run) {
+	for _, target := range things {
+		if r, effect := s(target); effect != nil {
+			runs = append(runs, r)
 		}
 	}
 	return runs
+}
+
+// steps returns the moments of an experiment from its last tap on.
+func (l *lab) steps(x experiment) (steps []step) {
+	if shop.Is(x.events[0]) {
+		for _, at := range shopSteps(x) {
+			steps = append(steps, x.stepInShop(at))
+		}
+		return steps
+	}
+	for _, happened := range l.stepperSteps(x) {
+		steps = append(steps, x.stepInStepper(happened))
+	}
+	return steps
+}
+
+func (x experiment) stepInShop(at trace.Time) step {
+	return func(target taptarget.Thing) (r run.Run, effect *trace.Event) {
+		r = x.run
+		r.Actions, effect = tap.Run{Actions: r.Actions, Events: x.events}.Tap(target, at)
+		return r, effect
+	}
+}
+
+func (x experiment) stepInStepper(happened int) step {
+	current := tap.Run{Actions: x.run.Actions, Events: x.events}
+	return func(target taptarget.Thing) (r run.Run, effect *trace.Event) {
+		r = x.run
+		actions, length, resumed := current.EndScriptedPause(target, happened)
+		if resumed == nil {
+			r.Actions, effect = current.TapAfter(target, happened)
+			return r, effect
+		}
+
+		others := slices.DeleteFunc(slices.Clone(r.Params), func(p run.Param) bool { return p.Name == length.Name })
+		r.Params = append(others, length)
+		r.Actions = actions
+		return r, resumed
+	}
 }
 
 // lastTap returns the fault of the last tap that has one, or else the Start event.
