@@ -106,5 +106,6 @@ func (b *fakePage) open(t *testing.T, edition string) *quizFixture {
 		p.lesson.AddQuestion(q, p.views[q.ID])
 	}
 	p.lesson.Begin()
+	p.lesson.ReadOn()
 	return p
 }

@@ -18,7 +18,7 @@ const (
 	keyFigure    = ".figure."    // the lesson's edition, the time and the number of applied events
 	keyChallenge = ".challenge." // set once solved
 	keyPlace     = ".place"      // the last heading read
-	keyDone      = ".done"       // set once all questions outside collapsible sections are answered
+	keyDone      = ".done"       // see Lesson.checkDone
 )
 
 // Lesson is the state of a lesson's questions and scenes. Add them all, then call Begin.
@@ -33,6 +33,7 @@ type Lesson struct {
 
 	revisited bool // the lesson was done before this visit
 	worked    bool // a question has been answered during it
+	readOn    bool // no figure after the last question is still unseen
 }
 
 // New returns a lesson without blocks.
@@ -72,7 +73,14 @@ func (l *Lesson) Begin() {
 		s.begin(l.load(keyFigure, s.ID))
 	}
 
-	l.checkDone() // the unanswered questions may have moved into optional, collapsible sections
+	l.page.Update()
+}
+
+// ReadOn notes that the learner has passed the figures that follow the last question, such as the
+// one that shows the fix for a predicted failure. If there are none, the page calls it at once.
+func (l *Lesson) ReadOn() {
+	l.readOn = true
+	l.checkDone()
 	l.page.Update()
 }
 
@@ -147,8 +155,11 @@ func (l *Lesson) answered(q *Question) {
 	l.checkDone()
 }
 
-// checkDone marks the lesson as done if only optional questions are left.
+// checkDone marks the lesson as done if the learner has read on, and only optional questions are left.
 func (l *Lesson) checkDone() {
+	if !l.readOn {
+		return
+	}
 	pending := func(q *Question) bool { return !q.Answered() && !q.Optional }
 	if slices.ContainsFunc(l.questions, (*Question).Answered) && !slices.ContainsFunc(l.questions, pending) {
 		l.save(keyDone, "", "yes")

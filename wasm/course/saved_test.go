@@ -28,6 +28,7 @@ func visit(b *fakePage, slug string, questions ...*Question) (*Lesson, map[strin
 		l.AddQuestion(q, views[q.ID])
 	}
 	l.Begin()
+	l.ReadOn()
 	return l, views
 }
 

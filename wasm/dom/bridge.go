@@ -27,6 +27,7 @@ type (
 	redialMsg        struct{}
 	reducedMotionMsg struct{ on bool }
 	progressMsg      struct{}
+	readOnMsg        struct{}
 	questionMsg      struct{ id, action, arg, answer string }
 	pushedMsg        struct{ frame []byte }
 	followMsg        struct{ to playground.Standing }
@@ -92,6 +93,8 @@ func decode(name string, args []js.Value) any {
 		return reducedMotionMsg{args[0].Bool()}
 	case "kept":
 		return progressMsg{}
+	case "read-on":
+		return readOnMsg{}
 	case "block":
 		return questionMsg{text(0), text(1), text(2), text(3)}
 	case "pushed":

@@ -38,6 +38,10 @@ func (p *page) handle(message any) bool {
 		if p.lesson != nil {
 			p.lesson.Changed()
 		}
+	case readOnMsg:
+		if p.lesson != nil {
+			p.lesson.ReadOn()
+		}
 	case pushedMsg:
 		p.viewer.Link().Pushed(m.frame)
 	case followMsg:

@@ -114,3 +114,46 @@ func TestScrollingUpToTheHomePageKeepsThePlace(t *testing.T) {
 		t.Errorf("the next step is %s, want lesson/how-long#waiting", got)
 	}
 }
+
+func TestAFoldThatWasOpenedByHandStaysOpen(t *testing.T) {
+	t.Parallel()
+	const guide = "#q-oversold"
+	b := blankTab(t, screen{width: 375, height: 553, reducedMotion: true})
+	b.injectScript(delayViewerJS)
+	b.navigate(serve(t).address + "en/lesson/database-locks")
+	b.enterOn(".deeper:has(" + guide + ") > summary")
+	b.wait(`document.querySelector(".langs a[hreflang=zh]").hash === "` + guide + `"`)
+	eval[bool](b, `document.querySelector("`+guide+`").scrollIntoView({block: "center", behavior: "instant"}), true`)
+	b.waitPaint()
+
+	b.reload()
+	b.waitInViewport(guide)
+
+	b.waitNavigation(func() { eval[bool](b, `document.querySelector(".bar a").click(), true`) })
+	b.waitNavigation(func() { eval[bool](b, `history.back(), true`) })
+	b.waitInViewport(guide)
+
+	b.swipeToHeader()
+	b.follow(".langs a[hreflang=zh]")
+	b.waitInViewport(guide)
+	if n := b.count(".deeper[open]"); n != 1 {
+		t.Errorf("%d folds are open, want only the guide", n)
+	}
+}
+
+func TestTheOverviewIsNotDoneBeforeItsFix(t *testing.T) {
+	t.Parallel()
+	const done = `localStorage["lockstep.lesson.locks-in-ten-minutes.done"]`
+	b := openOverview(t, laptop)
+	scrollToFigure(b, "paused")
+	b.dispatchClick("#paused .predict input")
+	b.wait(`document.querySelector("#paused .predict[data-answered]")`)
+
+	b.waitNavigation(func() { eval[bool](b, `document.querySelector(".bar a").click(), true`) })
+	b.waitForText("#start", "Continue the overview")
+
+	b.follow("#start")
+	b.waitLessonReady()
+	scrollToFigure(b, "check")
+	b.wait(done)
+}

@@ -70,6 +70,20 @@
     target?.closest(".deeper").setAttribute("open", "");
     if (target?.matches(":target")) target.scrollIntoView();
   };
+
+  // The tab keeps a lesson's open folds, by their positions, which its translations share.
+  const folds = [...document.querySelectorAll(".deeper")];
+  const foldsKey = `lockstep.folds.${lesson}`;
+  const wereOpen = storing(() => sessionStorage.getItem(foldsKey))?.split(" ") ?? [];
+  const keepFolds = () => {
+    const open = folds.flatMap((fold, i) => (fold.open ? [i] : []));
+    storing(() => sessionStorage.setItem(foldsKey, open.join(" ")));
+  };
+  folds.forEach((fold, i) => {
+    if (wereOpen.includes(String(i))) fold.open = true;
+    fold.addEventListener("toggle", keepFolds);
+  });
+
   revealTarget();
   addEventListener("hashchange", revealTarget);
 
@@ -134,10 +148,12 @@
   const sections = () => [...document.querySelectorAll("main.lesson h2[id]:not(.deeper:not([open]) *)")];
   const sectionInView = () => sections().findLast((heading) => heading.getBoundingClientRect().top < innerHeight / 3);
   // An address that names a part of a section, such as one question, is more exact than its heading.
+  // So is a fold that the reader has opened.
+  const sectionOf = (part) => sections().findLast((heading) => !(part.compareDocumentPosition(heading) & Node.DOCUMENT_POSITION_FOLLOWING));
+  const startOf = (fold) => fold.open && fold.querySelector("[id]");
   const linkedPartOf = (section) => {
-    const target = document.querySelector("main.lesson :target");
-    const isAbove = (heading) => !(target.compareDocumentPosition(heading) & Node.DOCUMENT_POSITION_FOLLOWING);
-    return target && sections().findLast(isAbove) === section ? target : null;
+    const parts = [document.querySelector("main.lesson :target"), ...folds.map(startOf)];
+    return parts.find((part) => part && sectionOf(part) === section);
   };
   let place, lastSeen, resting;
   const keep = (heading) => {
@@ -153,6 +169,10 @@
     lastSeen = seen;
   };
   for (const act of ["click", "input"]) main.addEventListener(act, keepSectionInView);
+  for (const fold of folds) {
+    const keepFold = () => keep(sectionOf(startOf(fold) || fold));
+    fold.querySelector("summary").addEventListener("click", () => setTimeout(keepFold)); // it opens after the click
+  }
   addEventListener("hashchange", keepSectionInView);
   document.addEventListener("scroll", () => {
     followScroll();

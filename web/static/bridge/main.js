@@ -23,6 +23,7 @@ import { fullAddress, inEditor, setAddress, takeCarriedRun } from "../../lib/add
  * @property {[]} redial replace the WebSocket, which may be dead
  * @property {[reducedMotion: boolean]} still the motion preference has changed
  * @property {[]} kept saved progress has changed elsewhere
+ * @property {[]} read-on the reader has passed the figures after a lesson's last question
  * @property {[id: string, action: string, arg: string, answer: string]} block an action on a question
  * @property {[frame: Uint8Array]} pushed a binary frame from a room's socket
  * @property {[fragment: string, playhead: Playhead]} follow show a room's run and playhead

@@ -2,3 +2,4 @@
 import "./10-answer.js";
 import "./20-order.js";
 import "./guide.js";
+import "./read-on.js";

@@ -1,0 +1,21 @@
+// Tells the viewer when the reader has passed the figures that follow a lesson's last question.
+// Until then, answering does not complete the lesson.
+import { all, byId } from "../../lib/dom.js";
+
+/** Extends the window upward, so that a block which the reader has jumped over counts as passed. */
+const windowAndAbove = "1000000px 0px 0px";
+
+lockstepViewer.onStart(() => {
+  const last = all(":is(figure.player, .quiz, .predict):not(.deeper *, [data-optional])").at(-1);
+  const end = last?.matches("figure") ? (last.nextElementSibling ?? last) : byId("lesson");
+
+  const observer = new IntersectionObserver(
+    (entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      lockstepViewer.send("read-on", null);
+    },
+    { rootMargin: windowAndAbove },
+  );
+  observer.observe(end);
+});
