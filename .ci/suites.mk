@@ -9,6 +9,8 @@ SUITES = long redis samples languages browser
 # The latest release.
 BASE ?= $(shell sed -n 's/^release=//p' .ci/release-tables)
 SINCE =
+OTHER_BROWSERS = $(if $(SINCE),,other-browsers)
+OTHER_PLATFORMS = $(if $(SINCE),,lint-platforms)
 SUITE = GO='$(GO)' .ci/suite -since '$(SINCE)'
 PLAIN_SUITE = GO='$(GO)' .ci/suite -plain
 COMPILE_TESTS = $(GO) list -test -export
@@ -39,11 +41,11 @@ SPACE := $() $()
 COMMA := ,
 
 # The compiler, the analyzers and the simulator allocate heavily. This trades their memory for time.
-test test-all $(SUITES:%=test-%) test-combined test-race lint lint-go update: export GOGC ?= 400
+test test-all $(SUITES:%=test-%) test-combined test-race lint lint-go lint-platforms update: export GOGC ?= 400
 ANALYZE = GOMEMLIMIT=4GiB
 
 .PHONY: node-version test test-all test-changed $(SUITES:%=test-%) test-combined build-tests build-race test-race \
-	lint lint-go lint-js format-js lint-java lint-python release-tables tools bench update earlier-runs demo-sessions
+	lint lint-go lint-platforms lint-js format-js lint-java lint-python release-tables tools bench update earlier-runs demo-sessions
 
 node-version:
 	$(if $(shell test '$(NODE_MAJOR)' -ge $(OLDEST_NODE) 2>/dev/null && echo ok),,$(error The tests need Node.js $(OLDEST_NODE) or later, but PATH has $(NODE_FOUND)))
@@ -55,14 +57,14 @@ test: node-version client
 # Downloads and many slow tests wait, which leaves processor time for the compiler and the analyzers.
 test-all: node-version
 	@MAKE='$(MAKE)' .ci/make-each client tools+build-tests lint-js+lint-java lint-python+release-tables test \
-		background='build-race lint-go' test-combined test-browser test-race
+		background='build-race lint-go $(OTHER_PLATFORMS)' test-combined test-browser test-race
 
 # The rules are in server/testing/slowtests/rules.go.
 test-changed:
 	@$(MAKE) --no-print-directory test-all SINCE='$(BASE)'
 
 $(SUITES:%=test-%): test-%: client
-	@.ci/tools $*
+	@.ci/tools $* $(if $(filter browser,$*),$(OTHER_BROWSERS))
 	$(SUITE) $* $(TESTFLAGS)
 
 # The long tests compute while the other three suites wait. The slow tests of RACE_PACKAGES are left to test-race.
@@ -82,7 +84,7 @@ test-race: client
 		then $(RACE_FLAGS) $(call tests-named,$(RACE_PROGRAM_TESTS) $(RACE_SITE_TESTS),$(RACE_PROGRAM_PACKAGES) $(RACE_SITE_PACKAGES)) \
 		then $(RACE_FLAGS) $(call tests-named,SmallFailover,$(RACE_FAILOVER_PACKAGE)) # alone, because its servers start slowly
 
-lint: lint-js lint-java lint-python lint-go release-tables
+lint: lint-js lint-java lint-python lint-go lint-platforms release-tables
 
 lint-go:
 	@unformatted=$$("$$($(GO) env GOROOT)/bin/gofmt" -l docs lessons server sim wasm web | grep -v /node_modules/); \
@@ -90,6 +92,8 @@ lint-go:
 	$(ANALYZE) $(GO) vet -tags '$(SUITES)' ./...
 	$(ANALYZE) $(GO) tool staticcheck -tags '$(SUITES)' ./...
 	$(ANALYZE) GOOS=js GOARCH=wasm $(GO) vet ./wasm ./wasm/dom ./sim/run # the packages with browser-only files
+
+lint-platforms:
 	$(ANALYZE) GO='$(GO)' .ci/vet-platforms windows/amd64 darwin/arm64
 	$(ANALYZE) GO='$(GO)' .ci/deadcode '$(subst $(SPACE),$(COMMA),$(SUITES))'
 
@@ -115,7 +119,7 @@ release-tables:
 
 # The Go linters run at the lowest priority, where their own downloads would time out.
 tools:
-	@.ci/tools $(SUITES) race lint-js lint-java lint-python
+	@.ci/tools $(SUITES) $(OTHER_BROWSERS) race lint-js lint-java lint-python
 	@$(GO) mod download && $(GO) -C .ci/go mod download
 
 bench: embedded-npm

@@ -67,6 +67,7 @@ type bidiResult struct {
 }
 
 func findFirefox(t *testing.T) string {
+	testenv.SkipInSample(t)
 	for _, name := range []string{"firefox-esr", "firefox", "/Applications/Firefox.app/Contents/MacOS/firefox"} {
 		if path, err := exec.LookPath(name); err == nil {
 			return path

@@ -65,6 +65,7 @@ func startDisplay(t *testing.T) string {
 }
 
 func needProgram(t *testing.T, name string) (path string) {
+	testenv.SkipInSample(t)
 	path, err := exec.LookPath(name)
 	if err != nil {
 		testenv.Missing(t, name)

@@ -55,6 +55,7 @@ func TestUneditedPytest(t *testing.T) {
 }
 
 func TestUneditedGoTest(t *testing.T) {
+	testenv.SkipInSample(t)
 	t.Parallel()
 	binary := filepath.Join(t.TempDir(), "lock.test")
 	build(t, "go", "test", "-c", "-o", binary, "./testdata/gotest")
@@ -65,6 +66,7 @@ func TestUneditedGoTest(t *testing.T) {
 }
 
 func TestUneditedSpringBoot(t *testing.T) {
+	testenv.SkipInSample(t)
 	t.Parallel()
 	java, archive := testenv.JavaWith(t, "spring", "testdata/spring/shop"), filepath.Join(t.TempDir(), "shop.jsa")
 	// Every probe starts the service again, which is cheaper from an archive of its classes.

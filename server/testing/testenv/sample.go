@@ -2,6 +2,7 @@ package testenv
 
 import (
 	"os"
+	"testing"
 )
 
 // baseCommit returns the base of make test-changed, or "" in any other run. The flag -short
@@ -31,4 +32,12 @@ func SampleSize[N int | uint64](all, oneIn N) N {
 		return (all + oneIn - 1) / oneIn
 	}
 	return all
+}
+
+// SkipInSample leaves a test to make test-all.
+func SkipInSample(t testing.TB) {
+	t.Helper()
+	if baseCommit() != "" {
+		t.Skip("only make test-all runs this test")
+	}
 }
