@@ -175,17 +175,15 @@ func (c control) reset() {
 var sweepControl string
 
 // Every position of every control has a picture of its own on one time axis, and no label is clipped
-// or covered on a phone, in any language. The sample has each lesson in one language.
+// or covered on a phone, in any language. The sample has every third lesson, in one language.
+// TestEverySceneAndControl moves the controls of the others.
 func TestEveryPositionOfEveryControl(t *testing.T) {
 	t.Parallel()
 	f := serve(t)
-	for i, slug := range lessonSlugs(t) {
+	for i, slug := range testenv.Sample(lessonSlugs(t), 3) {
 		runParallel(t, slug, func(t *testing.T) {
 			b := blankTab(t, smallScreens[0]) // the languages share its cache of runs
-			for k, lang := range phrase.Languages {
-				if n := len(phrase.Languages); !testenv.InSample(i*n+k, n) {
-					continue
-				}
+			for _, lang := range testenv.InTurn(phrase.Languages, i) {
 				b.navigate(f.address + lang + "/lesson/" + slug)
 				b.waitLessonReady()
 				b.answerPredictions()

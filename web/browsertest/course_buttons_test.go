@@ -5,13 +5,15 @@ package browsertest
 import (
 	"fmt"
 	"testing"
+
+	"lockstep/server/testing/testenv"
 )
 
 // The way through the course needs no viewer, so it is never started. TestRounds plays the rounds.
 func TestMainButtonsLeadThroughTheCourse(t *testing.T) {
 	t.Parallel()
-	for name, size := range map[string]screen{"phone": {width: 375, height: 553, touch: true, reducedMotion: true}, "laptop": laptop} {
-		t.Run(name, func(t *testing.T) {
+	for _, size := range testenv.InTurn([]screen{{width: 375, height: 553, touch: true, reducedMotion: true}, laptop}, 0) {
+		t.Run(fmt.Sprint(size.width, " px"), func(t *testing.T) {
 			address, b := serve(t).address+"en/", blankTab(t, size)
 			b.injectScript(delayViewerJS)
 			press := func(selector, page string) {

@@ -12,6 +12,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"lockstep/server/testing/testenv"
 	"lockstep/sim/trace"
 )
 
@@ -125,7 +126,7 @@ func testEveryRoute(t *testing.T, f *frontend) {
 	}
 
 	hash := commandLineHash(t, scenario)
-	for _, factor := range []string{"1", "10"} {
+	for _, factor := range testenv.InTurn([]string{"10", "1"}, 0) {
 		type playback struct {
 			Frames     int
 			Hash       string

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockstep/server/testing/clitest"
+	"lockstep/server/testing/testenv"
 	"lockstep/web/text/phrase"
 )
 
@@ -32,10 +33,10 @@ func checkFiles(t *testing.T, release string, tables ...string) *testServer {
 
 // checkReleasedPages is for a table of routes that also lists text which they must contain.
 func checkReleasedPages(t *testing.T, s *testServer, release string) {
-	for _, row := range releasedTable(t, release+"/routes.tsv")[1:] {
+	for i, row := range releasedTable(t, release+"/routes.tsv")[1:] {
 		status, err := strconv.Atoi(row[1])
 		mustSucceed(t, err)
-		for _, lang := range phrase.Languages {
+		for _, lang := range testenv.InTurn(phrase.Languages, i) {
 			wantContains(t, s.Expect(t, status, strings.ReplaceAll(row[0], "{lang}", lang), "", ""), row[2:]...)
 		}
 	}

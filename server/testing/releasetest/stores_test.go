@@ -18,6 +18,7 @@ import (
 	"lockstep/server/cli"
 	"lockstep/server/connections/redisconn/redistest"
 	"lockstep/server/live/livepage"
+	"lockstep/server/testing/testenv"
 	"lockstep/sim/run"
 	"lockstep/web/text/phrase"
 )
@@ -148,16 +149,16 @@ func checkSyncedProfile(t *testing.T, s *testServer, token string, want progress
 	}
 }
 
-// checkReleasedRoutes requests each route in every language. Codes replace placeholders in the routes.
+// checkReleasedRoutes requests each route in the languages of its turn. Codes replace placeholders in the routes.
 func checkReleasedRoutes(t *testing.T, s *testServer, release string, codes ...string) {
-	for _, row := range releasedTable(t, release+"/routes.tsv")[1:] {
+	for i, row := range releasedTable(t, release+"/routes.tsv")[1:] {
 		if len(row) == 2 { // the table has no column for the method
 			row = slices.Insert(row, 0, "GET")
 		}
 		status, err := strconv.Atoi(row[2])
 		mustSucceed(t, err)
 		paths := make(map[string]bool)
-		for _, lang := range phrase.Languages {
+		for _, lang := range testenv.InTurn(phrase.Languages, i) {
 			paths[strings.NewReplacer(append([]string{"{lang}", lang}, codes...)...).Replace(row[1])] = true
 		}
 		for path := range paths {

@@ -34,6 +34,15 @@ func SampleSize[N int | uint64](all, oneIn N) N {
 	return all
 }
 
+// InTurn returns the variants of a case, such as its languages. In a sample, the cases take turns, and
+// each gets one variant.
+func InTurn[T any](variants []T, index int) []T {
+	if baseCommit() == "" {
+		return variants
+	}
+	return []T{variants[index%len(variants)]}
+}
+
 // SkipInSample leaves a test to make test-all.
 func SkipInSample(t testing.TB) {
 	t.Helper()
