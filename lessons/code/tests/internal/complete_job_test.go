@@ -12,6 +12,7 @@ import (
 
 	"lockstep/server/live/realredis"
 	"lockstep/server/live/realredis/realtest"
+	"lockstep/server/testing/testenv"
 )
 
 const (
@@ -23,8 +24,11 @@ const (
 func TestCompleteJob(t *testing.T) {
 	t.Parallel()
 	pg, healthy := startPostgres(t), startSentinelGroup(t)
-	java := archiveClasses(buildJob(t, jobJava).newRun(t, pg, healthy.primary.Addr(), healthy.env()))
-	programs := []jobProgram{buildJob(t, jobGo), buildJob(t, jobJS), java}
+	programs := []jobProgram{buildJob(t, jobJS)}
+	if !testenv.Sampling() {
+		java := archiveClasses(buildJob(t, jobJava).newRun(t, pg, healthy.primary.Addr(), healthy.env()))
+		programs = append(programs, buildJob(t, jobGo), java)
+	}
 	var running sync.WaitGroup
 	defer running.Wait()
 
