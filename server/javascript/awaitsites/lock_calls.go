@@ -19,6 +19,7 @@ const (
 	wraps             // it holds the lock during its callback, in code that is not the file's
 	releases          // it is a release that the trial made, or one like it
 	maybeRelease      // it may be the release of another lock
+	runsScript        // it runs a script on the key that the trial did not, which may release or renew
 	maintains         // it reads or renews the lock
 )
 
@@ -130,7 +131,11 @@ func (r *workReader) roleAfterAttempt(call sourceCall, released, others []source
 		return releases
 	case isLike:
 		return maybeRelease
-	case slices.ContainsFunc(others, isSame), r.sentCommand(call), namesLock && traits(call) != 0:
+	case slices.ContainsFunc(others, isSame), r.sentCommand(call):
+		return maintains
+	case traits(call).Has(vocabulary.Script) && r.mentionsKey(call):
+		return runsScript
+	case namesLock && traits(call) != 0:
 		return maintains
 	}
 	return noRole
@@ -161,6 +166,17 @@ func (r *workReader) namesLock(call sourceCall) bool {
 	return isHandle(receiver(call.Callee)) || slices.ContainsFunc(call.ArgumentList, func(argument ast.Expression) bool {
 		return isHandle(argument) || slices.Contains(r.lock.keys, fingerprint(argument))
 	})
+}
+
+// mentionsKey reports whether the lock's key is anywhere in a call's arguments, as in { keys: [key] }.
+func (r *workReader) mentionsKey(call sourceCall) (found bool) {
+	syntax.WalkPre(call.ArgumentList, func(node any) bool {
+		if e, ok := node.(ast.Expression); ok && slices.Contains(r.lock.keys, fingerprint(e)) {
+			found = true
+		}
+		return !found
+	})
+	return found
 }
 
 // sentCommand reports whether a call may be one that sent a command on the lock's key in the trial.

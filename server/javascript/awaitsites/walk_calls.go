@@ -59,6 +59,9 @@ func (w *walk) apply(call sourceCall, awaited bool, f flow) flow {
 	entry := f
 	function := w.definition(call.Callee)
 
+	// A script that runs beside the work is taken for the watchdog's.
+	inBackground := slices.ContainsFunc(f, func(s state) bool { return s.detached })
+
 	switch role := w.lock.roles[call.CallExpression]; {
 	case role == acquires:
 		w.enterAcquirer(call, function, f)
@@ -69,7 +72,7 @@ func (w *walk) apply(call sourceCall, awaited bool, f flow) flow {
 		w.summarized[function] = true
 		w.releaseCount++
 		return w.mayThrow(w.forget(f).released())
-	case role == maybeRelease:
+	case role == maybeRelease, role == runsScript && !inBackground:
 		w.releaseCount++
 		return w.mayThrow(join(f, f.released()))
 	case w.mustEnter(call, function, f):

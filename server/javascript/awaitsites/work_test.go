@@ -76,6 +76,8 @@ func TestReadWorkListsTheCallsUnderALock(t *testing.T) {
 		{"a flag that records a release", "let done = false; if (id) { await release(id); done = true; } if (!done) await pay(id);", "pay()"},
 		{"a flag that other code sets", "let lost = false; db.on(() => { lost = true; }); if (lost) await release(id); await pay(id);", "!db.on() ?pay()"},
 		{"a flag that a watchdog sets", "let lost = false; setInterval(() => { lost = !held.extend(); }); if (lost) await release(id); await pay(id);", "?pay()"},
+		{"an untried script on the key", "if (id) await db.eval(DROP, { keys: [keyOf(id)] }); await pay(id);", "?pay()"},
+		{"a watchdog's script", "setInterval(() => db.eval(RENEW, 1, keyOf(id))); await pay(id);", "pay()"},
 		{"the release of something else", "await db.release(); await pay(id);", "db.release() pay()"},
 		{"an early release", "if (id) { await release(id); return; } await pay(id);", "pay()"},
 	} {
