@@ -33,7 +33,7 @@ type liveCommand struct {
 	WriteAt  string   `placeholder:"3s" help:"Time from entering the critical section to the write. Default: the end of the work."`
 	Clients  string   `placeholder:"3" default:"3" help:"Number of competing clients, 1 to 24, named A, B, C and so on."`
 	Kind     string   `placeholder:"stock|ledger|file" default:"stock" help:"Resource to protect. It lives in this process; Redis stores only the lock."`
-	Guard    string   `placeholder:"none|fencing|..." help:"Check that the resource applies to writes: none, fencing, compare-and-set, idempotency-key or unique-constraint."`
+	Guard    string   `placeholder:"none|fencing|..." help:"Check that the resource applies to writes: none, fencing, compare-and-set, idempotency-key, unique-constraint or, for a stock, conditional-update."`
 	Key      string   `placeholder:"NAME" help:"Lock key. Default: lockstep:live:RESOURCE."`
 	Set      []string `placeholder:"PATH=VALUE" sep:"none" help:"Set a lock, client or resource option by its scenario path, such as lock.retries=5 or clients.B.start=2s. Repeatable."`
 	Format   string   `placeholder:"text|json" default:"text" help:"Print a transcript, or one JSON event per line."`

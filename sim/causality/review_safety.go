@@ -19,7 +19,7 @@ func (r *Review) Violation(v *trace.Event) Symptom {
 		s.Mistake = r.whyOverlap(v)
 	case trace.RuleForeignRelease:
 		s.Mistake = r.whyForeignRelease(v)
-	case trace.RuleLostUpdate, trace.RuleDoubleCharge, trace.RuleOversold, trace.RuleStaleWrite:
+	case trace.RuleLostUpdate, trace.RuleDoubleCharge, trace.RuleOversold, trace.RuleDoubleSale, trace.RuleStaleWrite:
 		if write := r.lastUpTo(v, ofKind(trace.Write, v.Who)); write != nil {
 			s.Mistake = r.whyHarmful(write)
 		}

@@ -75,7 +75,9 @@ type Stay struct {
 }
 
 // damageRules are the rules whose violation leaves wrong data, the most concrete first.
-var damageRules = []string{trace.RuleDoubleCharge, trace.RuleDuplicateRun, trace.RuleOversold, trace.RuleLostUpdate}
+var damageRules = []string{
+	trace.RuleDoubleCharge, trace.RuleDuplicateRun, trace.RuleOversold, trace.RuleDoubleSale, trace.RuleLostUpdate,
+}
 
 // Of finds the facts that decide the outcome of a finished run.
 func Of(events []*trace.Event) Why {

@@ -55,6 +55,7 @@ var (
 		{kindsOf(trace.Write), lostUpdate},
 		{kindsOf(trace.Write), doubleCharge},
 		{kindsOf(trace.Write), oversold},
+		{kindsOf(trace.Write), doubleSale},
 		{kindsOf(trace.Write), duplicateRun},
 	}
 	rulesAfter = []rule{

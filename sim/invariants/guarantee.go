@@ -169,6 +169,12 @@ var guardGuarantees = [...]guardGuarantee{
 		lostUpdate: neverGuaranteed,
 	},
 	{
+		// Each sale subtracts from the current quantity. Lock ownership is not checked.
+		guard:        trace.GuardConditionalUpdate,
+		staleWrite:   neverGuaranteed,
+		doubleCharge: neverGuaranteed,
+	},
+	{
 		// Each client uses its own idempotency key, so the guard rejects only duplicated
 		// messages; see guarantees.covers.
 		guard:        guardIdempotency,

@@ -41,7 +41,8 @@ func (o *outcome) recordViolation(v *trace.Event) {
 		o.circular = true
 	case trace.RuleMutualExclusion, trace.RuleReaderWrites:
 		o.overlapped = true
-	case trace.RuleLostUpdate, trace.RuleOversold, trace.RuleDoubleCharge, trace.RuleDuplicateRun, trace.RuleOverCapacity:
+	case trace.RuleLostUpdate, trace.RuleOversold, trace.RuleDoubleSale, trace.RuleDoubleCharge, trace.RuleDuplicateRun,
+		trace.RuleOverCapacity:
 		o.damaged = true
 	}
 }

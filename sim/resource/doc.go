@@ -27,6 +27,7 @@
 //	compare-and-set    refuses a write unless the version is still BASE
 //	idempotency-key    repeats the original reply for a known KEY, and applies nothing
 //	unique-constraint  refuses a second charge of an invoice, sale of a unit or copy of a line
+//	conditional-update subtracts 1 from a stock's current quantity, and refuses a sale at 0
 //
 // Fencing follows Kleppmann ("How to do distributed locking", 2016), including its limit:
 // the resource refuses a stale token only after it has seen a higher one, in a write or in
@@ -39,15 +40,18 @@
 // client that reads 5 sells unit 5. A line is identified by its KEY, so the constraint
 // prevents duplicate lines but not lost ones.
 //
+// The conditional update is UPDATE stock SET quantity = quantity - 1 WHERE quantity > 0. It
+// ignores the value and the BASE of a write, so overlapping sales lose nothing.
+//
 // A write that the network duplicates is applied twice without a guard. The same is true
-// with fencing, since both copies carry the same client's token. The other three guards
-// catch the duplicate.
+// with fencing, since both copies carry the same client's token, and with a
+// conditional update while stock remains. The other three guards catch the duplicate.
 //
 // # Providers
 //
 // A ledger, a stock and a file are in a store that the application owns, so they can
-// have any guard. A [Provider] is an external payment API: it ignores fencing tokens
-// and honors only idempotency keys, which it forgets after [Config.KeyRetention].
+// have any guard that fits their kind. A [Provider] is an external payment API: it ignores
+// fencing tokens and honors only idempotency keys, which it forgets after [Config.KeyRetention].
 //
 // # Detecting violations
 //
@@ -56,6 +60,7 @@
 //
 //   - double charge: an applied charge whose Version is above 1;
 //   - oversold: an applied sale whose Version is above the value read at version 0;
+//   - double sale: under a conditional update, a second applied copy of one request;
 //   - lost update: an applied write where another client's applied write has a version
 //     between its Base and its Version;
 //   - stale write: an applied write whose Fence is below that of an earlier read or

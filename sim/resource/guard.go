@@ -18,6 +18,10 @@ func (r *Resource) checkGuard(client string, req request) string {
 		if r.done[r.uniqueKey(req)] {
 			return trace.WhyNotUnique
 		}
+	case ConditionalUpdate:
+		if r.value == "0" {
+			return trace.WhySoldOut
+		}
 	}
 	return ""
 }

@@ -29,6 +29,7 @@ const (
 	CompareAndSet
 	IdempotencyKey
 	UniqueConstraint
+	ConditionalUpdate
 )
 
 // Values of an invoice.
@@ -62,6 +63,7 @@ var kinds = [...]struct{ name, op, initial string }{
 var guardNames = [...]string{
 	None: "none", Fencing: "fencing", CompareAndSet: "compare-and-set",
 	IdempotencyKey: "idempotency-key", UniqueConstraint: "unique-constraint",
+	ConditionalUpdate: trace.GuardConditionalUpdate,
 }
 
 // String returns the kind's name in scenario files.
@@ -76,8 +78,13 @@ func (k Kind) String() string {
 func (k Kind) Op() string { return kinds[k].op }
 
 // Supports reports whether a resource of this kind can have the guard. An external
-// provider cannot run the checks that a store of your own can.
-func (k Kind) Supports(g Guard) bool { return k != Provider || g == None || g == IdempotencyKey }
+// provider cannot run the checks that a store of your own can, and only a stock has a quantity.
+func (k Kind) Supports(g Guard) bool {
+	if g == ConditionalUpdate {
+		return k == Stock
+	}
+	return k != Provider || g == None || g == IdempotencyKey
+}
 
 // String returns the guard's name in scenario files.
 func (g Guard) String() string {

@@ -135,6 +135,13 @@ func (r *Resource) write(client string, req request) Result {
 		req.base = r.version
 	}
 
+	if r.config.Guard == ConditionalUpdate {
+		// Subtract from the current quantity, whichever one the client read.
+		quantity, _ := parseStock(r.value)
+		req.value = strconv.FormatInt(quantity-1, 10)
+		req.base = r.version
+	}
+
 	r.value = req.value
 	r.version++
 	r.recordWrite(req)

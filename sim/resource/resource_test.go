@@ -242,7 +242,7 @@ func TestNames(t *testing.T) {
 	if k, g := Kind(len(KindNames())), Guard(len(GuardNames())); k.String() != "unknown" || g.String() != "unknown" {
 		t.Errorf("out of range they are called %v and %v", k, g)
 	}
-	if len(KindNames()) != int(Cron)+1 || len(GuardNames()) != int(UniqueConstraint)+1 {
+	if len(KindNames()) != int(Cron)+1 || len(GuardNames()) != int(ConditionalUpdate)+1 {
 		t.Errorf("there are %q and %q", KindNames(), GuardNames())
 	}
 }

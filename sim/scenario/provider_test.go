@@ -70,6 +70,7 @@ func TestProviderRefusesWhatItCannotHonor(t *testing.T) {
 		{"resources.card-42.guard=fencing", "cannot have the guard fencing"},
 		{"resources.card-42.guard=compare-and-set", "cannot have the guard compare-and-set"},
 		{"resources.card-42.guard=unique-constraint", "cannot have the guard unique-constraint"},
+		{"resources.card-42.guard=conditional-update", "only a stock"},
 		{"lock.fence=resource", "does not issue fencing tokens"},
 		{"resources.card-42.kind=ledger", "only a provider forgets"},
 		{"clients.A.work.idempotency_key=" + strings.Repeat("k", 256), "255"},

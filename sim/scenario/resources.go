@@ -101,6 +101,10 @@ func readGuard(v strictyaml.Value, kind resource.Kind) (resource.Guard, error) {
 	if err := strictyaml.Into(&guard, oneOf(guards...))(v); err != nil {
 		return guard, err
 	}
+	if guard == resource.ConditionalUpdate && !kind.Supports(guard) {
+		return guard, v.Refuse(problem("stock-guard",
+			"only a stock can have the guard conditional-update; set kind: stock, or choose another guard"))
+	}
 	if !kind.Supports(guard) {
 		return guard, v.Refuse(problem("provider-guard",
 			"a provider cannot have the guard "+guard.String()+"; use idempotency-key or none, or kind: ledger for data in your own database",

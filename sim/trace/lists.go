@@ -36,10 +36,10 @@ var (
 		RuleDeadlock, RuleOrphanKey, RuleForeignRelease, RuleFencingOrder, RuleDoubleVote,
 	}
 
-	// AllRules are Rules, followed by those of shared locks, scheduled jobs and traffic.
+	// AllRules are Rules, followed by those of shared locks, scheduled jobs, conditional updates and traffic.
 	AllRules = slices.Concat(
 		Rules,
-		[]string{RuleOverCapacity, RuleReaderWrites, RuleCircularWait, RuleDuplicateRun},
+		[]string{RuleOverCapacity, RuleReaderWrites, RuleCircularWait, RuleDuplicateRun, RuleDoubleSale},
 		TrafficRules,
 	)
 )

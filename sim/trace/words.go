@@ -193,7 +193,11 @@ const (
 	WhyChanged     = "changed since read" // a compare-and-set failed
 	WhyDoneAlready = "done already"       // a repeated idempotency key; the reply is still OK
 	WhyNotUnique   = "not unique"         // a unique constraint was violated
+	WhySoldOut     = "sold out"           // a conditional update changed no row
 )
+
+// GuardConditionalUpdate is the guard of a stock that checks and subtracts in one statement.
+const GuardConditionalUpdate = "conditional-update"
 
 // WhyFullCopy marks a Replicate event that is a full resynchronization.
 const WhyFullCopy = "full copy"
@@ -230,6 +234,7 @@ const (
 	RuleLostUpdate      = "lost-update"      // a write overwrote one that its writer had not read
 	RuleOversold        = "oversold"         // more items were sold than were in stock
 	RuleDoubleCharge    = "double-charge"    // a paid invoice was charged again
+	RuleDoubleSale      = "double-sale"      // a conditional update subtracted twice for one request
 	RuleDeadlock        = "deadlock"         // no client can ever acquire the lock
 	RuleOrphanKey       = "orphan-key"       // a key remains although its owner does not believe it holds the lock
 	RuleForeignRelease  = "foreign-release"  // a release deleted another client's key
@@ -274,7 +279,7 @@ var (
 		WhyNoMajority, WhyTooLate, WhyRefused, WhyNoAnswer, WhyNotCopied, WhyNoNumber, WhyNodeFailed,
 		WhyNoPrimary, WhyDeadline, WhyRaised, WhySubscribed, WhyValidityEnded, WhyRenewalRefused,
 		WhyStaleNumber, WhyAnothers, WhyNoFence, WhyChanged, WhyDoneAlready, WhyNotUnique, WhyFullCopy,
-		WhyNotRejectable,
+		WhyNotRejectable, WhySoldOut,
 	}
 	EndReasons = []string{
 		EndNothingLeft, EndAsked, EndTime, EndTimeLimit, EndEvents, EndText, EndScriptSteps, EndWork,

@@ -40,6 +40,7 @@ func TestEveryKindOfErrorIsLocalized(t *testing.T) {
 		{"reversed", "redlock", []string{"network.latency", "4ms..1ms"}},
 		{"row-key", "row-lock-crash", []string{"lock.key", "k"}},
 		{"share", "redlock", []string{"lock.drift", "2"}},
+		{"stock-guard", "first-lock", []string{"resources.invoice-42.guard", "conditional-update"}},
 		{"time-limit", "redlock", []string{"clients.A.work.takes", "49h"}},
 		{"times", "redlock", []string{"lock.retries", "many"}},
 		{"unknown", "redlock", []string{"lok.ttl", "1s"}},

@@ -94,6 +94,7 @@ func (w *World) addResources(g generator) {
 		}
 		if r.Kind == resource.Stock {
 			r.Initial = strconv.Itoa(g.between("stock", 1, 3))
+			r.Guard = pick(g, "stock guard", r.Guard, r.Guard, r.Guard, resource.ConditionalUpdate)
 		}
 		w.Config.Resources = append(w.Config.Resources, r)
 	}

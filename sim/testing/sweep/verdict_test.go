@@ -36,7 +36,7 @@ func applied(e *trace.Event) bool {
 	return e.Kind == trace.Write && e.OK && e.Why != trace.WhyDoneAlready
 }
 
-// damaged reports whether there was a double charge, an oversell or a lost update.
+// damaged reports whether there was a double charge, an oversell, a double sale or a lost update.
 func damaged(events []trace.Event) bool {
 	for _, r := range events[0].Resources {
 		var writes []*trace.Event
@@ -54,6 +54,15 @@ func damaged(events []trace.Event) bool {
 			continue
 		case r.Kind == resource.Stock.String() && len(writes) > stock:
 			return true
+		case r.Guard == resource.ConditionalUpdate.String():
+			requests := make(map[string]bool)
+			for _, w := range writes {
+				requests[original(w.Msg)] = true
+			}
+			if len(requests) < len(writes) {
+				return true
+			}
+			continue
 		}
 		for i, w := range writes {
 			// Each write creates the next version, starting at 1.

@@ -267,7 +267,7 @@ func (f *Frame) bounce(e *trace.Event) {
 	if e.Fence > 0 {
 		token = strconv.FormatInt(e.Fence, 10)
 	}
-	text := f.fit("strong", maxPill, f.read.Access(e.Op, token))
+	text := f.fit("strong", maxPill, f.read.Access(e.Resource, e.Op, token))
 	width := pillWidth(text)
 
 	sender := f.boxes[e.Who]

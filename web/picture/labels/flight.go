@@ -58,10 +58,10 @@ func (v *Reader) request(f *pacing.Flight, name string, technical bool) Text {
 		}
 	case trace.ToWrite:
 		if len(f.Cmd) > 1 {
-			return v.Access(f.Cmd[1], ArgAfter(f.Cmd, "FENCE"))
+			return v.Access(f.To, f.Cmd[1], ArgAfter(f.Cmd, "FENCE"))
 		}
 	case trace.ToRead:
-		return v.Access("read", ArgAfter(f.Cmd, "FENCE"))
+		return v.Access(f.To, "read", ArgAfter(f.Cmd, "FENCE"))
 	case trace.ToAcquire, trace.ToExtend, trace.ToRelease:
 		if !technical || v.needsPlainWords(f, name) {
 			return Say("scene.message." + string(f.Purpose))
@@ -98,7 +98,10 @@ func (v *Reader) command(f *pacing.Flight, name string) Text {
 }
 
 // Access names a request to a resource, with its fencing token if that is not empty.
-func (v *Reader) Access(op, token string) Text {
+func (v *Reader) Access(resource, op, token string) Text {
+	if op == "sell" && v.updatesConditionally(resource) {
+		return Literal("UPDATE")
+	}
 	if token == "" {
 		return Say("scene.message." + op)
 	}
@@ -126,6 +129,13 @@ func (v *Reader) reply(f *pacing.Flight, name string, technical bool) Text {
 			if read != nil {
 				return ReadResult(r, read.Value)
 			}
+		}
+	case trace.ToWrite:
+		if rest == trace.WhySoldOut {
+			return Say("scene.receipt.no-rows")
+		}
+		if f.OK && v.updatesConditionally(f.From) {
+			return Say("scene.receipt.one-row")
 		}
 	case trace.ToConfirm:
 		return Say("scene.message.replicas", "name", name)

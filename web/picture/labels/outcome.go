@@ -55,6 +55,9 @@ func OutcomeOf(st *trace.State, r *trace.ResourceState) Outcome {
 		if r.Kind == trace.ResourceCron && receipt.Result != WriteBlocked {
 			receipt = cronReceipt(o.Receipts, e)
 		}
+		if r.Guard == trace.GuardConditionalUpdate && receipt.Result != WriteBlocked {
+			receipt = updateReceipt(o.Receipts, e)
+		}
 		if receipt.Result == WriteApplied && passedFence(st, r, e) {
 			receipt = Receipt{e, WriteExcess, "scene.receipt.stale"}
 			writes.stale = true
@@ -148,6 +151,8 @@ func (t *tally) headline(r *trace.ResourceState, stock int64) Text {
 	case Chargeable(r):
 		return Say("scene.outcome.charged", "n", n)
 
+	case r.Guard == trace.GuardConditionalUpdate && t.damaged:
+		return Say("scene.double-sale")
 	case r.Kind == "stock" && t.accepted == 0:
 		return Say("scene.outcome.in-stock", "n", r.Value)
 	case r.Kind == "stock":
@@ -191,6 +196,8 @@ func passedFence(st *trace.State, r *trace.ResourceState, e *trace.Event) bool {
 
 func receiptOf(e *trace.Event, r *trace.ResourceState, stock int64) Receipt {
 	switch {
+	case e.Why == trace.WhySoldOut:
+		return Receipt{e, WriteBlocked, "scene.receipt.no-rows"}
 	case !e.OK:
 		return Receipt{e, WriteBlocked, "scene.receipt.rejected"}
 	case e.Why != "":
@@ -236,6 +243,8 @@ func BlockReason(e *trace.Event, r *trace.ResourceState) Text {
 		return Say("scene.blocked.session")
 	case trace.WhyChanged:
 		return Say("scene.blocked.changed")
+	case trace.WhySoldOut:
+		return Say("scene.blocked.sold-out")
 	}
 	return Say("scene.blocked.duplicate")
 }

@@ -24,6 +24,8 @@ func RulePhrase(e *trace.Event) string {
 		return "scene.lost-update"
 	case trace.RuleOversold:
 		return "scene.oversold"
+	case trace.RuleDoubleSale:
+		return "scene.double-sale"
 	case trace.RuleDoubleCharge:
 		return "scene.double-charge"
 	case trace.RuleDuplicateRun:

@@ -87,7 +87,7 @@ func TestPhrasesOfEveryPhaseFit(t *testing.T) {
 
 // Every rule name fits, with its count of further violations, as does every guard message.
 func TestRulesAndGuardsFit(t *testing.T) {
-	for _, guard := range []string{"none", "fencing", "compare-and-set", "idempotency-key", "unique-constraint"} {
+	for _, guard := range []string{"none", "fencing", "compare-and-set", "idempotency-key", "unique-constraint", "conditional-update"} {
 		for _, kind := range []trace.ResourceInfo{{Kind: "ledger", Value: "unpaid"}, {Kind: "ledger", Value: "paid"}, {Kind: "stock", Value: "1000000000"}, {Kind: "file", Value: "x\ny\n"}} {
 			kind.ID, kind.Guard = "invoice-42", guard
 			for _, clients := range []int{1, 2, 3, 5} {
@@ -99,7 +99,7 @@ func TestRulesAndGuardsFit(t *testing.T) {
 				}
 				s.Add(2*sec, trace.Event{Kind: trace.Write, Who: "A", Resource: "invoice-42", Op: "charge", Value: kind.Value, Fence: 1234, OK: true})
 				checkTextFits(t, "after a write", trace.Fold(s.Events, 9*sec), 9*sec)
-				for _, e := range []trace.Event{{Fence: 999, Why: trace.WhyStaleNumber}, {Why: trace.WhyChanged}, {OK: true, Why: trace.WhyDoneAlready}} {
+				for _, e := range []trace.Event{{Fence: 999, Why: trace.WhyStaleNumber}, {Why: trace.WhyChanged}, {Why: trace.WhySoldOut}, {OK: true, Why: trace.WhyDoneAlready}} {
 					e.Kind, e.Who, e.Resource, e.Value = trace.Write, "A", "invoice-42", kind.Value
 					e.Op = "charge"
 					s.Add(3*sec, e)

@@ -97,7 +97,7 @@ func lastSteps(steps []step) []step {
 func isFailure(e *trace.Event) bool {
 	switch e.Rule {
 	case trace.RuleMutualExclusion, trace.RuleOverCapacity, trace.RuleForeignRelease, trace.RuleStaleWrite,
-		trace.RuleLostUpdate, trace.RuleOversold, trace.RuleDoubleCharge, trace.RuleDuplicateRun:
+		trace.RuleLostUpdate, trace.RuleOversold, trace.RuleDoubleSale, trace.RuleDoubleCharge, trace.RuleDuplicateRun:
 		return true
 	}
 	return e.Kind == trace.Write && !e.OK

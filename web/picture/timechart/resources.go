@@ -207,7 +207,7 @@ func (c *Chart) harmOf(write *trace.Event, r *trace.ResourceInfo) (harm *trace.E
 			continue
 		}
 		switch e.Rule {
-		case trace.RuleOversold, trace.RuleDoubleCharge, trace.RuleDuplicateRun:
+		case trace.RuleOversold, trace.RuleDoubleSale, trace.RuleDoubleCharge, trace.RuleDuplicateRun:
 			return e
 		case trace.RuleLostUpdate:
 			harm = e

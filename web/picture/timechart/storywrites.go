@@ -85,9 +85,14 @@ func (p *storyPanel) resultOf(e *trace.Event, st *trace.State, read string) writ
 
 	w := write{event: e, row: p.clientRow(e.Who), at: e.T, harmful: never}
 	switch {
+	case e.Why == trace.WhySoldOut:
+		w.blocked = true
+		w.texts = []string{p.words.Say("scene.update", "rows", label), label}
 	case receipt.Result == labels.WriteBlocked:
 		w.blocked = true
 		w.texts = []string{p.with(label, labels.BlockReason(e, r).In(p.words)), label}
+	case r.Guard == trace.GuardConditionalUpdate:
+		w.texts = []string{p.words.Say("scene.update", "rows", label), label}
 	case r.Kind == "stock" && read != "":
 		args := []string{"from", read, "to", e.Value}
 		w.texts = []string{p.words.Say("scene.sold", args...), p.words.Say("scene.sold.short", args...)}

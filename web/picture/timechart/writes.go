@@ -108,6 +108,10 @@ func (c *Chart) preventsDamage(write *trace.Event) bool {
 	if c.undone || write.Why == trace.WhyNoFence {
 		return false
 	}
+	if write.Why == trace.WhySoldOut { // whoever held the lock
+		return true
+	}
+
 	// Without a shared lock, no writer is the rightful one.
 	admitsStale := !c.frame.Local && c.violation(trace.RuleStaleWrite) != nil
 	rejectsHolder := (write.Why == trace.WhyStaleNumber || write.Why == trace.WhyAnothers) && c.acquiredLast(write)
@@ -117,6 +121,8 @@ func (c *Chart) preventsDamage(write *trace.Event) bool {
 // rejectionTexts returns the labels of a write that was rejected or ignored, longest first.
 func (c *Chart) rejectionTexts(write *trace.Event) (texts []string) {
 	switch write.Why {
+	case trace.WhySoldOut:
+		return []string{c.say("no-rows", "who", write.Who), c.words.Say("scene.receipt.no-rows")}
 	case trace.WhyStaleNumber:
 		texts = append(texts, c.say("rejected.stale", "who", write.Who))
 	case trace.WhyNoFence:

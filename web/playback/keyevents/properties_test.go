@@ -71,7 +71,7 @@ func checkNoForesight(t *testing.T, events []*trace.Event, told []keyevents.Beat
 }
 
 func checkDamage(t *testing.T, events []*trace.Event, told []keyevents.Beat) {
-	harms := append([]string{trace.RuleLostUpdate, trace.RuleOversold, trace.RuleDoubleCharge, trace.RuleDuplicateRun}, trace.TrafficRules...)
+	harms := append([]string{trace.RuleLostUpdate, trace.RuleOversold, trace.RuleDoubleSale, trace.RuleDoubleCharge, trace.RuleDuplicateRun}, trace.TrafficRules...)
 	for _, e := range events {
 		if !slices.Contains(harms, e.Rule) {
 			continue

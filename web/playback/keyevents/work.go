@@ -77,7 +77,8 @@ func (s *story) write(e *trace.Event) {
 	}
 
 	l := s.request(e, "write."+e.Op)
-	harm := s.violated(e.Who, trace.RuleDoubleCharge, trace.RuleDuplicateRun, trace.RuleOversold, trace.RuleLostUpdate)
+	harm := s.violated(e.Who,
+		trace.RuleDoubleCharge, trace.RuleDuplicateRun, trace.RuleOversold, trace.RuleDoubleSale, trace.RuleLostUpdate)
 	if harm != nil {
 		s.tellAfter(l, Damage, e.Who, rule(harm))
 	} else {

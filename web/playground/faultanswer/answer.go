@@ -131,7 +131,7 @@ func classOf(r *run, k kind) string {
 func headline(r *run, f finding) text {
 	_, rivalWaits := waitBehind(r, f)
 	switch {
-	case f.kind == damaged && r.start.Resources[0].Kind == "stock":
+	case f.kind == damaged && r.start.Resources[0].Kind == "stock" && f.at.Rule != trace.RuleDoubleSale:
 		return say("damaged.oversold")
 	case f.kind == damaged:
 		return say("damaged." + f.at.Rule)

@@ -63,6 +63,8 @@ func whyRejected(hold *lockloss.Hold) text {
 		return say("escape.fenced", "who", hold.Who)
 	case trace.WhyChanged:
 		return say("escape.version", "who", hold.Who)
+	case trace.WhySoldOut:
+		return say("escape.sold-out", "who", hold.Who)
 	case trace.WhyDoneAlready, trace.WhyNotUnique:
 		return say("escape.repeat", "who", hold.Who)
 	}

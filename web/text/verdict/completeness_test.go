@@ -16,6 +16,7 @@ var harmWording = map[string]*regexp.Regexp{
 	trace.RuleDuplicateRun:    regexp.MustCompile(`ran twice|same tick again`),
 	trace.RuleLostUpdate:      regexp.MustCompile(`overwrote .*update|update.* lost`),
 	trace.RuleOversold:        regexp.MustCompile(`sold an item|was oversold`),
+	trace.RuleDoubleSale:      regexp.MustCompile(`sold more than one item|sold another item`),
 	trace.RuleDoubleCharge:    regexp.MustCompile(`charged (again|twice|\d+ times)`),
 	trace.RuleDeadlock:        regexp.MustCompile(`blocked forever|can ever acquire`),
 	trace.RuleForeignRelease:  regexp.MustCompile(`deleted .*’s key`),

@@ -25,7 +25,7 @@ func (x *explainer) explainViolation() {
 
 	guarded := x.verdict.Outcome == trace.VerdictGuarded && !x.undecided()
 	if guarded && len(deciding) == 1 && !causality.Refusal(deciding[0]) && !x.driven() {
-		x.say("verdict.intact")
+		x.say(x.intactPhrase(deciding[0]))
 	}
 
 	lostLock := func(c causality.Cause) bool { return c.Gone != nil }
@@ -41,6 +41,15 @@ func (x *explainer) explainViolation() {
 	}
 
 	x.setViolationGuarantee()
+}
+
+// intactPhrase returns the phrase for why the violation e did no damage.
+func (x *explainer) intactPhrase(e *trace.Event) string {
+	conditional := causality.Resource(x.events[0], e.Resource).Guard == trace.GuardConditionalUpdate
+	if conditional && len(causality.AppliedWrites(x.events, e.Resource)) > 1 {
+		return "verdict.intact.update"
+	}
+	return "verdict.intact"
 }
 
 // addDecidingEvents tells the deciding events in order, each after the causes that preceded it.

@@ -115,6 +115,8 @@ func (x *explainer) eventHeadline(e *trace.Event) {
 		name += ".all"
 	case e.Why == trace.WhyStaleNumber, e.Why == trace.WhyChanged, e.Why == trace.WhySessionEnded:
 		name += ".stale"
+	case e.Why == trace.WhySoldOut:
+		name += ".sold-out"
 	case e.Why == trace.WhyNotUnique:
 		name += ".duplicate"
 	}
