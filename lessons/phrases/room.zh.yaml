@@ -25,6 +25,7 @@ room.claim.there: "已从链接中读取密钥，点击“开始主讲”继续�
 room.claim.wrong: "该密钥不属于这个课堂。"
 room.ended: "课堂已结束。"
 room.ended.silent: "课堂因长时间无人操作已自动结束。"
+room.ended.talk: "阅读讲稿"
 room.runs: "课堂已结束。可以回放以下运行："
 room.here: "人在线"
 room.lost.count: "人没跟上"

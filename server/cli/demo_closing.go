@@ -3,6 +3,7 @@ package cli
 import (
 	"html/template"
 	"slices"
+	"strings"
 
 	"lockstep/server/course/deck"
 	"lockstep/server/course/demolist"
@@ -21,14 +22,15 @@ const (
 	closingTalk = "talk-failover-loses-a-lock"
 )
 
-// decisionSlides are the places of the statement that saves the shop, and of the table of locks.
-var decisionSlides = []string{"update~code", "in-short~list"}
+// decisionSlides are the places of the statement that saves the shop, of the failover that it
+// survives, and of the table that says whether to keep the lock.
+var decisionSlides = []string{"update~code", "updated-failover", "in-short~list"}
 
 // failoverClosings returns what follows the result of each variant of the failover demo.
 func (p *pageServer) failoverClosings() map[demolist.Change]*livepage.Closing {
 	decision := p.closingOf(p.decision)
 	return map[demolist.Change]*livepage.Closing{
-		demolist.Wait:    p.waitClosing(),
+		demolist.Wait:    p.closingOf(p.waitSlides),
 		demolist.Fencing: decision,
 		demolist.Planned: decision,
 	}
@@ -62,59 +64,51 @@ func (p *pageServer) decision(lang string) (slides []livepage.ClosingSlide) {
 		if !slices.Contains(decisionSlides, s.Place) {
 			continue
 		}
+		// Only the presenter's page, /LANG/room/CODE/drive, has notes. It is one level deeper than a lesson.
+		notes := template.HTML(strings.ReplaceAll(string(s.Notes), `<a href="../../`, `<a href="../../../`))
+		if s.Kind == deck.Figure {
+			slides = append(slides, p.figureSlides(talk, s.ID, notes)...)
+		}
+
 		pages := s.Pages
 		if s.Kind == deck.List {
 			pages = []template.HTML{s.Whole}
 		}
 		for _, body := range pages {
-			slides = append(slides, livepage.ClosingSlide{Heading: s.Heading, Body: body, Notes: s.Notes})
+			slides = append(slides, livepage.ClosingSlide{Heading: s.Heading, Body: body, Notes: notes})
 		}
 	}
 	return slides
 }
 
-// waitClosing returns the figure in which WAIT fails, or nil if it cannot be played.
-func (p *pageServer) waitClosing() *livepage.Closing {
-	closing := p.closingOf(p.waitCaptions)
-	if closing == nil {
-		return nil
-	}
-
-	scene := p.waitScene(p.options.Lang)
-	played, err := p.services.pool.Trace(p.ctx, scene.Link)
-	if err != nil {
-		p.services.log.Warn("the demo leaves out the figure in which WAIT fails", "err", err)
-		return nil
-	}
-
-	var stops []trace.Time
-	for _, stop := range scene.Stops {
-		stops = append(stops, stop.At)
-	}
-	closing.Figure = livepage.NewFigure(played.Events, stops)
-	return closing
-}
-
-func (p *pageServer) waitCaptions(lang string) (slides []livepage.ClosingSlide) {
-	scene := p.waitScene(lang)
-	if scene == nil {
-		return nil
-	}
-	notes := "<p>" + lesson.EscapeHTML(p.options.Catalogs[lang].Say("demo.figure.notes")) + "</p>"
-	for _, stop := range scene.Stops {
-		slides = append(slides, livepage.ClosingSlide{Heading: scene.Title, Body: stop.Say, Notes: notes})
-	}
-	return slides
-}
-
-// waitScene returns nil if the lesson lacks the figure.
-func (p *pageServer) waitScene(lang string) *lesson.Scene {
+func (p *pageServer) waitSlides(lang string) []livepage.ClosingSlide {
 	l, ok := p.course.Lesson(lang, waitLesson)
 	if !ok {
 		return nil
 	}
-	if i := slices.IndexFunc(l.Scenes, func(s *lesson.Scene) bool { return s.ID == waitFigure }); i >= 0 {
-		return l.Scenes[i]
+	notes := "<p>" + lesson.EscapeHTML(p.options.Catalogs[lang].Say("demo.figure.notes")) + "</p>"
+	return p.figureSlides(l, waitFigure, notes)
+}
+
+// figureSlides returns a slide for each stop of a figure, or none if the lesson lacks it or it cannot be played.
+func (p *pageServer) figureSlides(l *lesson.Lesson, id string, notes template.HTML) (slides []livepage.ClosingSlide) {
+	i := slices.IndexFunc(l.Scenes, func(s *lesson.Scene) bool { return s.ID == id })
+	if i < 0 {
+		return nil
 	}
-	return nil
+	scene := l.Scenes[i]
+	played, err := p.services.pool.Trace(p.ctx, scene.Link)
+	if err != nil {
+		p.services.log.Warn("the demo leaves out a figure", "figure", id, "err", err)
+		return nil
+	}
+
+	var times []trace.Time
+	for _, stop := range scene.Stops {
+		times = append(times, stop.At)
+	}
+	for i, stop := range livepage.FigureStops(played.Events, times) {
+		slides = append(slides, livepage.ClosingSlide{Heading: scene.Title, Body: scene.Stops[i].Say, Notes: notes, Stop: stop})
+	}
+	return slides
 }

@@ -100,7 +100,7 @@ func (b *tab) playClosingFigure(key, lastCaption string) {
 	b.t.Fatalf("the figure's caption is %q after %d stops, want %q", shown, maxStops, lastCaption)
 }
 
-// showDecision presses a key from a demo's last result to the conditional UPDATE, and then to the table.
+// showDecision presses a key from a demo's last result to the conditional UPDATE, its failover and the table.
 func (b *tab) showDecision(key string) {
 	b.t.Helper()
 	b.wait(`document.body.dataset.clicker === "ready"`)
@@ -111,7 +111,11 @@ func (b *tab) showDecision(key string) {
 
 	b.wait(`document.body.dataset.clicker === "ready"`)
 	b.press(key)
-	b.waitForText("#live-closing h2", "Which lock do you need?")
+	b.playClosingFigure(key, "changes 0 rows")
+	b.waitForText("#live-picture", "sold 1 of 1")
+
+	b.press(key)
+	b.waitForText("#live-closing h2", "Keep the lock only")
 	b.waitInViewport("#live-closing table")
 }
 
@@ -120,6 +124,26 @@ func TestLiveClickerGivesTheWholeFailoverDemo(t *testing.T) {
 	for name, key := range map[string]string{"space": " ", "right arrow": kb.ArrowRight} { // and Page Down without Redis
 		runParallel(t, name, func(t *testing.T) { openStandaloneDemo(t, "failover").giveFailoverDemo(key) })
 	}
+}
+
+func TestLiveProjectorShowsBothGrantsBesideThePoll(t *testing.T) {
+	t.Parallel()
+	b := openStandaloneDemo(t, "failover")
+	const bHasItsOK = `document.querySelectorAll("#live-log > [data-rank=grant] samp:not([hidden])").length === 2`
+	for range 20 {
+		b.wait(`document.body.dataset.clicker === "ready" && (` + bHasItsOK + ` || !!document.querySelector("#live-next, #stage[data-behind]"))`)
+		if eval[bool](b, bHasItsOK) {
+			break
+		}
+		b.press(" ")
+		b.waitPaint()
+	}
+
+	b.waitInViewport(".poll h2")
+	b.wait(`[...document.querySelectorAll("#live-log > [data-rank=grant] samp")].filter((reply) => {
+		const {x, y, width, height} = reply.getBoundingClientRect();
+		return document.elementFromPoint(x + width / 2, y + height / 2) === reply;
+	}).length === 2`)
 }
 
 func TestLiveDemoOpensInTheProjectorView(t *testing.T) {

@@ -43,6 +43,11 @@ func TestLiveClickerGivesTheFailoverDemoWithoutRedis(t *testing.T) {
 
 	b.giveFailoverDemo(kb.PageDown)
 
+	for _, caption := range []string{"0 rows", "1 row", "two holders", "n1 crashes"} {
+		b.wait(`document.body.dataset.clicker === "ready"`)
+		b.press(kb.PageUp)
+		b.waitForText("#live-conclusion .closing-caption", caption)
+	}
 	b.wait(`document.body.dataset.clicker === "ready"`)
 	b.press(kb.PageUp)
 	b.waitForText("#live-closing h2", "UPDATE")

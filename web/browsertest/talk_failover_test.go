@@ -80,7 +80,7 @@ func TestTheFailoverTalkRunsToItsEndWithoutRedis(t *testing.T) {
 		t.Error("a phone kept the previous slide while the servers started")
 	}
 
-	const opening = "You do not have to trust an animation."
+	const opening = "Here are a primary, a replica and three sentinels"
 	h.waitNote(opening)
 	p.pressToResult(kb.PageDown)
 	if strings.Contains(eval[string](p, `document.querySelector(".prompter-notes").innerText`), opening) {
@@ -94,19 +94,28 @@ func TestTheFailoverTalkRunsToItsEndWithoutRedis(t *testing.T) {
 	p.wait(`document.body.dataset.clicker === "ready"`)
 	h.next("What if we wait for a replica?")
 	p.waitAcrossReloads(`document.getElementById("stage") && !document.querySelector("[data-live]")`)
+
+	// The notes of a simulated demo promise this way to the earlier run.
+	p.waitAcrossReloads(`document.body.dataset.clicker === "ready"`)
+	p.press(kb.PageUp)
+	projector.waitVisibleText("An earlier run on Redis")
+
 	h.takeVote("Can a failover still lose the lock?", phones)
 	h.pressUntil("Fencing")
 	projector.waitVisibleText("WAIT is not enough.")
 
 	h.pressUntil("conditional UPDATE")
 	projector.waitVisibleText("the item is sold once")
-	h.pressUntil("Which lock do you need?")
+	h.pressUntil("The same failover, with the UPDATE")
 	for _, b := range []*tab{projector, phones[0], phones[1]} {
 		b.waitVisibleText("quantity > 0")
 		b.waitVisibleText("rowCount === 1")
 	}
 
-	h.next("Which lock do you need?")
+	h.pressUntil("Keep the lock")
+	projector.waitVisibleText("UPDATE: 0 rows")
+
+	h.next("Keep the lock only to save duplicate work")
 	projector.waitInViewport(".slide:not([hidden]) table")
 	phones[0].waitForText(".slide:not([hidden]) .score-total", "0 of 2")
 	phones[1].waitForText(".slide:not([hidden]) .score-total", "1 of 2")

@@ -13,9 +13,6 @@ import (
 // mislead. For example, WAIT protects the demo's stock, so its closing plays a figure in which WAIT fails.
 type Closing struct {
 	Slides map[string][]ClosingSlide // for every language, and all of one length
-
-	// Figure is nil if the slides are text. Otherwise each slide is the caption of one of its stops.
-	Figure *Figure
 }
 
 // A ClosingSlide holds the content for one press of the clicker.
@@ -23,27 +20,30 @@ type ClosingSlide struct {
 	Heading string
 	Body    template.HTML
 	Notes   template.HTML // for the presenter
+
+	// Stop is nil if the slide is text. Otherwise Body is the stop's caption.
+	Stop *FigureStop
 }
 
-// A Figure is a run of the simulator, which the room plays in place of the demo's own events.
-type Figure struct {
-	feed  *Feed
-	stops []int // as steps of the feed
+// A FigureStop is a moment of a simulated run, which the room plays in place of the demo's own events.
+type FigureStop struct {
+	feed *Feed
+	step int
 }
 
-// NewFigure returns a figure that pauses at the given times, which are in order.
-func NewFigure(events []trace.Event, stops []trace.Time) *Figure {
-	f := &Figure{feed: NewFeed()}
-	f.feed.Real = true // for the log of commands
+// FigureStops returns a run's stops at the given times, which are in order.
+func FigureStops(events []trace.Event, times []trace.Time) (stops []*FigureStop) {
+	feed := NewFeed()
+	feed.Real = true // for the log of commands
 
-	for _, at := range stops {
+	for _, at := range times {
 		for len(events) > 0 && events[0].T <= at && events[0].Kind != trace.End {
-			f.feed.Append(&events[0])
+			feed.Append(&events[0])
 			events = events[1:]
 		}
-		f.stops = append(f.stops, f.feed.steps)
+		stops = append(stops, &FigureStop{feed, feed.steps})
 	}
-	return f
+	return stops
 }
 
 // verbShowSlide shows the closing slide that its target numbers, from 1. The target 0 returns to the result.
@@ -66,9 +66,9 @@ func (r *roomSession) showSlide(target, lang string) error {
 		return nil
 	}
 
-	at := playhead{feed: source.Feed, closing: closing, slide: number}
-	if closing.Figure != nil {
-		at.feed = closing.Figure.feed
+	at := playhead{feed: source.Feed, closing: closing, slide: number, stop: closing.Slides[lang][number-1].Stop}
+	if at.showsFigure() {
+		at.feed = at.stop.feed
 	}
 	at.step = at.present()
 	r.show(at)
@@ -118,7 +118,7 @@ func (r *roomSession) closingButtons(say phrase.Catalog, slides []ClosingSlide, 
 	sequel, hasSequel := sequels[r.source().Change]
 
 	switch {
-	case at.slide < len(slides) && at.showsFigure():
+	case at.slide < len(slides) && at.showsFigure() && slides[at.slide].Stop != nil:
 		g.Onward = slideButton(at.slide+1, say.Say("room.next.step"))
 	case at.slide < len(slides):
 		g.Onward = slideButton(at.slide+1, slides[at.slide].Heading)

@@ -35,7 +35,10 @@ func newWaitPage(t *testing.T) *testPage {
 	must(t, err)
 
 	closing := closingWith("WAIT succeeds.", "Sold twice.")
-	closing.Figure = NewFigure(events, []trace.Time{trace.Time(15 * trace.Millisecond), trace.Time(8 * trace.Second)})
+	stops := FigureStops(events, []trace.Time{trace.Time(15 * trace.Millisecond), trace.Time(8 * trace.Second)})
+	for _, slides := range closing.Slides {
+		slides[0].Stop, slides[1].Stop = stops[0], stops[1]
+	}
 
 	p, source := newTestPage(t, "http://room.test"), realSource(Failover)
 	source.Change = demolist.Wait

@@ -38,16 +38,17 @@ type playhead struct {
 	feed *Feed // the source's feed, or that of an opened recording or a closing figure
 	step int
 
-	closing *Closing // nil unless the room has gone on from a demo's result
-	slide   int      // of that closing, from 1
+	closing *Closing    // nil unless the room has gone on from a demo's result
+	slide   int         // of that closing, from 1
+	stop    *FigureStop // nil unless that slide shows a figure
 }
 
-func (at *playhead) showsFigure() bool { return at.closing != nil && at.closing.Figure != nil }
+func (at *playhead) showsFigure() bool { return at.stop != nil }
 
 // present returns the step at which the playhead is not rewound.
 func (at *playhead) present() int {
 	if at.showsFigure() {
-		return at.closing.Figure.stops[at.slide-1]
+		return at.stop.step
 	}
 	return latest
 }

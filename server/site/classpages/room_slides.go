@@ -116,6 +116,7 @@ func (c *roomContent) addSlides(req *roomRequest, page *roomData) {
 	if l, ok := c.course.Lesson(req.lang, req.lesson()); ok {
 		page.Room.TopicTitle = l.Title
 	}
+	page.Room.PublicTalk = c.publicTalk(req)
 	c.addLesson(req, page)
 }
 

@@ -124,6 +124,17 @@ func (c *roomContent) currentTalk(req *roomRequest) *talks.Talk {
 	return c.talkInFile(req.lesson())
 }
 
+// publicTalk returns the slug of a room's first talk that has a public page, or "". A talk in talks.yaml has no page.
+func (c *roomContent) publicTalk(req *roomRequest) string {
+	for _, scene := range req.scenes {
+		l, ok := c.course.Lesson(req.lang, scene.Lesson)
+		if ok && l.Talk != nil && !c.private.IsPrivate(l) {
+			return l.Slug
+		}
+	}
+	return ""
+}
+
 // talkInFile returns the talk that is written as a Markdown file with the given slug, or nil. The course
 // loads such a file as a lesson.
 func (c *roomContent) talkInFile(slug string) *talks.Talk {

@@ -80,6 +80,14 @@ func TestATalkPlacesItsRoundAndDemo(t *testing.T) {
 	}
 }
 
+func TestAnEndedRoomDoesNotLinkToAPrivateTalk(t *testing.T) {
+	s := newTalkRooms(t)
+	code, _ := s.open(url.Values{"talk": {"week-3"}})
+	if phone := readBody(t, s.do("GET", "/en/room/"+code, nil)); strings.Contains(phone, "lesson/w\"") {
+		t.Error("a phone's page links to the instructor's own talk")
+	}
+}
+
 func TestAnOpinionPollIsNeitherGradedNorSaved(t *testing.T) {
 	s := newTalkRooms(t)
 	c := s.site.config

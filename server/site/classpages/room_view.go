@@ -88,6 +88,8 @@ type roomPageView struct {
 	Phrases string // for the page's scripts; see phrase.Catalog.Lines
 	TalkID  string // empty unless the topic is part of a talk
 
+	PublicTalk string // the slug of the room's talk, if it has a page that anybody may read
+
 	Scenes      []roomScene // the list from which the presenter picks
 	Templates   []*roomData // the scenes that the page can switch to without a request
 	RoundScenes []int       // the topic's other scenes that play rounds, and so need their own page
