@@ -25,7 +25,7 @@ room.claim.there: "Kunci anda sudah diisi daripada pautan: tekan “Ambil kawala
 room.claim.wrong: "Kunci itu bukan kunci bilik ini."
 room.ended: "Bilik ini sudah ditutup."
 room.ended.silent: "Bilik ini ditutup kerana tidak aktif."
-room.ended.talk: "Baca ceramah ini"
+room.ended.talk: "Baca kuliah ini"
 room.runs: "Bilik ini sudah ditutup. Mainkan semula mana-mana lariannya:"
 room.here: "hadir"
 room.lost.count: "tertinggal"

@@ -182,8 +182,8 @@ var badFiles = []struct{ name, text, want string }{
 	{"a resource by kind alone", minimalWith("{invoice: {kind: ledger}}", "{invoice: ledger}"), ":10: resources.invoice: expected a mapping with the keys capacity, every, forget_keys_after, guard, initial, kind"},
 	{"a resource without kind", minimalWith("{kind: ledger}", "{guard: none}"), `:10: resources.invoice: "kind" is missing`},
 	{"an unknown kind", minimalWith("kind: ledger", "kind: leger"), `:10: resources.invoice.kind: "leger": did you mean ledger? Must be ledger, stock, file, provider or cron`},
-	{"an unknown guard", minimalWith("kind: ledger", "kind: ledger, guard: luck"), `:10: resources.invoice.guard: "luck": must be none, fencing, compare-and-set, idempotency-key or unique-constraint`},
-	{"a guard misspelt", minimalWith("kind: ledger", "kind: ledger, guard: fence"), `:10: resources.invoice.guard: "fence": must be none, fencing, compare-and-set, idempotency-key or unique-constraint`},
+	{"an unknown guard", minimalWith("kind: ledger", "kind: ledger, guard: luck"), `:10: resources.invoice.guard: "luck": must be none, fencing, compare-and-set, idempotency-key, unique-constraint or conditional-update`},
+	{"a guard misspelt", minimalWith("kind: ledger", "kind: ledger, guard: fence"), `:10: resources.invoice.guard: "fence": must be none, fencing, compare-and-set, idempotency-key, unique-constraint or conditional-update`},
 	{"a non-numeric stock", minimalWith("kind: ledger", "kind: stock, initial: many"), `:10: resources.invoice.initial: resource invoice cannot start so: a stock is a whole number from 0 to 1000000000, not "many"`},
 	{"a resource in capitals", minimalWith("{invoice: {", "{Invoice: {"), ":10: resources.Invoice: a resource name must be a lowercase letter followed by up to 31 lowercase letters, digits, - or _"},
 	{"a resource with a node's name", minimalWith("{invoice: {", "{n1: {"), ":10: resources.n1: names like n1, s1 and c1 are reserved for nodes, sentinels and consensus members"},
@@ -225,7 +225,7 @@ var badFiles = []struct{ name, text, want string }{
 	{"an unknown outcome", minimal + "expect: {outcome: brocken}\n", `:11: expect.outcome: "brocken": did you mean broken? Must be ok, stuck, guarded, broken, incomplete or error`},
 	{"a rule twice", minimal + "expect: {outcome: broken, rules: [deadlock, deadlock]}\n", `:11: expect.rules.1: "deadlock": listed twice; remove one entry`},
 	{"rules not in a list", minimal + "expect: {outcome: broken, rules: deadlock}\n", ":11: expect.rules: expected a list, such as [mutual-exclusion]"},
-	{"an unknown rule", minimal + "expect: {outcome: broken, rules: [mutual-exlusion]}\n", `:11: expect.rules.0: "mutual-exlusion": did you mean mutual-exclusion? Must be mutual-exclusion, two-believers, stale-write, lost-update, oversold, double-charge, deadlock, orphan-key, foreign-release, fencing-order, double-vote, over-capacity, reader-writes, circular-wait, duplicate-run, stale-read, overload, unanswered, lost-message, duplicate-effect, over-limit or under-limit`},
+	{"an unknown rule", minimal + "expect: {outcome: broken, rules: [mutual-exlusion]}\n", `:11: expect.rules.0: "mutual-exlusion": did you mean mutual-exclusion? Must be mutual-exclusion, two-believers, stale-write, lost-update, oversold, double-charge, deadlock, orphan-key, foreign-release, fencing-order, double-vote, over-capacity, reader-writes, circular-wait, duplicate-run, double-sale, stale-read, overload, unanswered, lost-message, duplicate-effect, over-limit or under-limit`},
 }
 
 func TestBadFiles(t *testing.T) {

@@ -119,6 +119,12 @@ func TestTheFailoverTalkRunsToItsEndWithoutRedis(t *testing.T) {
 	projector.waitInViewport(".slide:not([hidden]) table")
 	phones[0].waitForText(".slide:not([hidden]) .score-total", "0 of 2")
 	phones[1].waitForText(".slide:not([hidden]) .score-total", "1 of 2")
+
+	eval[bool](p, `(document.querySelector("[data-room-do=end-yes]").click(), true)`)
+	const talkLink = `document.querySelector("[data-room-part=over] > a")`
+	phones[0].wait(talkLink + `.checkVisibility()`)
+	phones[0].navigate(eval[string](phones[0], talkLink+".href"))
+	phones[0].waitVisibleText("quantity > 0")
 }
 
 func TestUntickingAFigureUnticksTheQuizUnderItsHeading(t *testing.T) {
