@@ -111,7 +111,7 @@ func (b *tab) showDecision(key string) {
 
 	b.wait(`document.body.dataset.clicker === "ready"`)
 	b.press(key)
-	b.playClosingFigure(key, "changes 0 rows")
+	b.playClosingFigure(key, "does not depend on the lock")
 	b.waitForText("#live-picture", "sold 1 of 1")
 
 	b.press(key)

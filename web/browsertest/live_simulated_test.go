@@ -43,7 +43,7 @@ func TestLiveClickerGivesTheFailoverDemoWithoutRedis(t *testing.T) {
 
 	b.giveFailoverDemo(kb.PageDown)
 
-	for _, caption := range []string{"0 rows", "1 row", "two holders", "n1 crashes"} {
+	for _, caption := range []string{"one step", "0 rows", "1 row", "two holders", "n1 crashes"} {
 		b.wait(`document.body.dataset.clicker === "ready"`)
 		b.press(kb.PageUp)
 		b.waitForText("#live-conclusion .closing-caption", caption)
