@@ -95,7 +95,7 @@ func TestTheFailoverTalkRunsToItsEndWithoutRedis(t *testing.T) {
 	h.next("What if we wait for a replica?")
 	p.waitAcrossReloads(`document.getElementById("stage") && !document.querySelector("[data-live]")`)
 
-	// The notes of a simulated demo promise this way to the earlier run.
+	// The demo's notes promise this way to the earlier run.
 	p.waitAcrossReloads(`document.body.dataset.clicker === "ready"`)
 	p.press(kb.PageUp)
 	projector.waitVisibleText("An earlier run on Redis")
