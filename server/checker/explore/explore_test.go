@@ -112,7 +112,7 @@ func TestFindsMinimalFailures(t *testing.T) {
 		{"contended vote", "flush", runOf("redlock"), 1},
 		{"majority flushed", "flush", runOf("redlock", "network.latency=2ms"), 3},
 		{"write between a rival's read and write", "pause", runOf("redlock",
-			"resources.invoice-42.guard=fencing", "lock.fence=resource", "clients.B.work.write_at=1ms"), 1},
+			"resources.invoice-42.guard=fencing", "lock.fence=consensus", "clients.B.work.write_at=1ms"), 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			kinds := must(faultsweep.ParseFaults(c.faults))

@@ -110,9 +110,14 @@ func (f flow) released() flow {
 	})
 }
 
-// attempted returns the flows after an attempt to acquire the lock.
-func (f flow) attempted() (granted, refused flow) {
-	granted = f.with(func(s *state) { s.status = status{stage: Under, nested: s.stage == Under} })
+// attempted returns the flows after an attempt to acquire the lock. What another key protects is unknown.
+func (f flow) attempted(ofOtherKey bool) (granted, refused flow) {
+	granted = f.with(func(s *state) {
+		s.status = status{stage: Under, nested: s.stage == Under}
+		if ofOtherKey && !s.nested {
+			s.stage = Unplaced
+		}
+	})
 	refused = f.with(func(s *state) {
 		if s.stage != Under {
 			s.status = status{stage: Refused}

@@ -97,6 +97,24 @@ func (r *workReader) findAttempts() {
 	}
 }
 
+// asksForOtherKey reports whether a call is like one through which the trial asked for the lock, except
+// for its first argument.
+func (r *workReader) asksForOtherKey(call sourceCall) (differs bool) {
+	if len(call.ArgumentList) == 0 || r.isFunction(call.ArgumentList[0]) {
+		return false
+	}
+	for tried := range r.lock.tried {
+		if len(tried.ArgumentList) == 0 || !call.isLike(r.callAt[tried]) {
+			continue
+		}
+		if fingerprint(tried.ArgumentList[0]) == fingerprint(call.ArgumentList[0]) {
+			return false
+		}
+		differs = true
+	}
+	return differs
+}
+
 // noteNames records the key and the result of an acquisition.
 func (r *workReader) noteNames(call sourceCall) {
 	if len(call.ArgumentList) > 0 && !traits(call).Has(vocabulary.Script) {

@@ -114,7 +114,7 @@ func (s promiseSearch) awaitsThrough(call *ast.CallExpression, value any, ancest
 	list, method := syntax.Member(call.Callee)
 	variable, isVariable := value.(*ast.Identifier)
 	switch {
-	case method == "forEach":
+	case dropsPromises(call, ancestors):
 		return false
 	case method == "push" && syntax.Name(list) != "":
 		return s.awaitsVariables([]string{syntax.Name(list)}, call, ancestors)
@@ -122,6 +122,14 @@ func (s promiseSearch) awaitsThrough(call *ast.CallExpression, value any, ancest
 		return false // await db.save(order) does not wait for const order = db.find(id)
 	}
 	return s.awaits(call, ancestors)
+}
+
+// dropsPromises reports whether nothing can wait for the callback of a call. In await ids.map(pay), the
+// operand is a list, and not a promise.
+func dropsPromises(call *ast.CallExpression, ancestors []any) bool {
+	method := syntax.LastName(call.Callee)
+	mapsList := method == "map" && len(call.ArgumentList) == 1
+	return method == "forEach" || (mapsList && isAwaitedDirectly(sourceCall{CallExpression: call, ancestors: ancestors}))
 }
 
 // awaitsVariables reports whether the holder waits for one of the variables that a node sets.

@@ -44,6 +44,7 @@ type frame struct {
 	unawaited  bool // nothing waits for that function
 	inHandler  bool // it handles an error
 	inAcquirer bool // it is inside a function that acquires the lock for its caller
+	ofOtherKey bool // it is inside a call that asks for a key which the trial did not test
 }
 
 // An exit is a way to leave a statement other than by its end.

@@ -59,6 +59,9 @@ func (w *walk) apply(call sourceCall, awaited bool, f flow) flow {
 	entry := f
 	function := w.definition(call.Callee)
 
+	defer func(outer bool) { w.ofOtherKey = outer }(w.ofOtherKey)
+	w.ofOtherKey = w.ofOtherKey || w.asksForOtherKey(call)
+
 	// A script that runs beside the work is taken for the watchdog's.
 	inBackground := slices.ContainsFunc(f, func(s state) bool { return s.detached })
 
@@ -111,7 +114,7 @@ func (w *walk) acquire(f flow) flow {
 	}
 
 	w.attempts++
-	granted, refused := f.attempted()
+	granted, refused := f.attempted(w.ofOtherKey)
 	w.leave(throws, refused)
 	result := value{known: true, truthy: reply == truthyIfGranted, ofLock: true}
 	switch reply {
@@ -126,7 +129,7 @@ func (w *walk) acquire(f flow) flow {
 // wrap returns the paths after a call such as redlock.using(), which may return or throw if it is refused.
 func (w *walk) wrap(call sourceCall, f flow) flow {
 	w.attempts++
-	granted, refused := f.attempted()
+	granted, refused := f.attempted(w.ofOtherKey)
 
 	arguments := withProperties(call.ArgumentList)
 	callbacks := w.callbacks(arguments)
@@ -352,7 +355,7 @@ func (w *walk) opaque(call sourceCall, function any, awaited bool, f flow) flow 
 		if isTimer || !(awaited || isBuiltIn || iterates) {
 			f = w.schedule(callback, f)
 		} else {
-			f = w.repeat(callback, awaited && name != "forEach", f)
+			f = w.repeat(callback, awaited && !dropsPromises(call.CallExpression, call.ancestors), f)
 		}
 	}
 	return w.mayThrow(f)

@@ -48,6 +48,7 @@ func TestReadWorkListsTheCallsUnderALock(t *testing.T) {
 		{"a promise that is taken for its value", "const order = db.find(id); await order.save(order.total);", "!db.find() order.save()"},
 		{"a list of promises", "const all = []; all.push(pay(id)); await Promise.all(all);", "pay()"},
 		{"an awaited map", "await Promise.all(id.items.map((item) => pay(item)));", "pay()"},
+		{"a map without Promise.all", "await id.items.map(async (item) => { await db.find(item); await pay(item); });", "id.items.map() !db.find() ?pay()"},
 		{"a forEach", "id.items.forEach(async (item) => { await pay(item); });", "!pay()"},
 		{"a chain", "await db.select().from(id).catch(() => {});", "db.select().from()"},
 		{"a chain without await", "pay(id).catch(() => {});", "!pay()"},
@@ -138,5 +139,21 @@ func TestReadWorkTakesTheLocksOwnChainForAwaited(t *testing.T) {
 	got := readWork(t, source, Section{Acquisition: []string{"2"}, Work: []string{"3"}, Release: []string{"4"}})
 	if want := "!notify() pay()"; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestReadWorkLeavesTheWorkUnderAnotherKeyUnplaced(t *testing.T) {
+	for key, want := range map[string]string{"id": "close() pay()", "id + nonce": "close() ?pay()"} {
+		source := `async function withLock(key, fn) {
+  if (!(await acquire(key))) throw new Error('busy');
+  try { await fn(); }
+  finally { await release(key); }
+}
+export async function job(id, nonce) { await withLock(id, () => close(id));
+  await withLock(` + key + `, () => pay(id)); }`
+		got := readWork(t, source, Section{Acquisition: []string{"6", "2"}, Work: []string{"6", "3"}, Release: []string{"4"}})
+		if got != want {
+			t.Errorf("with the key %s: got %q, want %q", key, got, want)
+		}
 	}
 }
