@@ -269,6 +269,7 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 // refine corrects a path's report for the guesses of its driver. It returns the doubts, whose errors it
 // has withdrawn.
 func (c *checker) refine(p *Path) ([]doubt, error) {
+	nameGuessedRenewal(p)
 	steps := []func(*Path) error{c.tryStricterTest, c.tryEarlierWork, c.tryLongerTTL, c.tryWithoutGuessedCalls, c.closeGaps}
 	for _, step := range steps {
 		if err := step(p); err != nil {

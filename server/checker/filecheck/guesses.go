@@ -105,6 +105,16 @@ func (c *checker) allowForMarker(p *Path) {
 	}
 }
 
+// nameGuessedRenewal adds the guess to a probe's own warning about a renewal, whose timer may be only the driver's.
+func nameGuessedRenewal(p *Path) {
+	question, isGuessed := p.Guesses[drivergen.Renewal]
+	for i, f := range p.Report.Findings {
+		if isGuessed && f.Severity == lockcheck.Warning && slices.Contains(restsOn[drivergen.Renewal], f.ID) {
+			soften(&p.Report.Findings[i], question)
+		}
+	}
+}
+
 // softenGuesses turns the errors that rest on one of [drivergen.Result.Guesses] into warnings.
 func softenGuesses(p *Path) {
 	for aspect, question := range p.Guesses {

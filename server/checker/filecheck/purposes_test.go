@@ -90,6 +90,7 @@ func testPurposes(t *testing.T, part testenv.Part) {
 
 		{name: "a TTL for any key", source: lockAnyKey + stillWorking, want: "owner-only-renewal?", guess: "stillWorking("},
 		{name: "a TTL for a session", source: lockAnyKey + strings.Replace(stillWorking, "stillWorking", "extendSession", 1), want: "owner-only-renewal?", guess: "extendSession("},
+		{name: "a TTL for a session's own key", source: withPrefix("lock:", lockAnyKey) + "export const extendSession = (id, seconds) => redis.expire('session:' + id, seconds);", want: "timely-renewal?", guess: "extendSession("},
 		{name: "a TTL on a timer", source: lockAnyKey + "export const showOnline = (key) => setInterval(() => redis.expire(key, 30), 5000);", want: "owner-only-renewal?", guess: "showOnline("},
 		{name: "a TTL for the lock's key", source: withPrefix("lock:", lockAnyKey+stillWorking), want: "owner-only-renewal"},
 		{name: "a TTL that a caller sets", source: lockAnyKey + stillWorking + callerThatRuns("await stillWorking(key);"), want: "owner-only-renewal"},
