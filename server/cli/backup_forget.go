@@ -78,6 +78,6 @@ func adviseOnMissingFolders(data string, omitted []backup.Omission) string {
 		return ""
 	}
 	return "\nPut each missing folder back, for example by plugging in its drive, and back up again." +
-		"\nIf you have renamed or moved one, start the server once with --lessons and its new path." +
+		"\nIf you have renamed or moved one, start the server once with --lessons and its new path, and then drop its old path." +
 		"\nOnly if you no longer need a folder at its old path, drop it from later backups:" + commands.String()
 }
