@@ -136,7 +136,7 @@ var externalDurations = map[string]map[string]string{
 	"check-up":               {"800ms": "the reader's p99, in a question"},
 	"do-you-need-redlock":    {"2ms": "the latency assumed in the table", "50ms": "its timeout"},
 	"fencing":                {"30s": "the default down-after-milliseconds"},
-	"the-first-lock":         {"10000ms": "the TTL as PX takes it"},
+	"the-first-lock":         {"10000ms": "the TTL as PX takes it", "20s": "an intended TTL", "20ms": "that number as PX takes it"},
 	"how-long":               {"0.7s": "the usual duration of a charge", "1.2s": "an example p99"},
 	"one-node-is-not-enough": {"10s": "the default min-replicas-max-lag", "40s": "a third of a 2 min TTL", "30s": "the default down-after-milliseconds"},
 	"using-a-library":        {"200ms": "redlock-py's wait"},

@@ -12,7 +12,7 @@ import (
 )
 
 // The text says that no pause can damage the data, whether it comes before the token or before the
-// write. Without a token on reads, some pauses must, or the sweep would prove nothing.
+// write. With tokens from elsewhere and none on reads, some pauses must, or the sweep would prove nothing.
 func TestTheTaughtFencingSurvivesEveryPause(t *testing.T) {
 	course, engine := builtInCourse(t), world.NewEngine()
 	defer engine.Close()
@@ -43,7 +43,7 @@ func TestTheTaughtFencingSurvivesEveryPause(t *testing.T) {
 				t.Errorf("%s#%s: pauses of %v in the phase %s break it", slug, id, pauses, phase)
 			}
 		}
-		if len(brokenBy(run.Param{Name: "lock.fence_on_read", Value: "false"})) == 0 {
+		if len(brokenBy(run.Param{Name: "lock.fence", Value: "consensus"}, run.Param{Name: "lock.fence_on_read", Value: "false"})) == 0 {
 			t.Errorf("%s#%s: no pause breaks it, even without tokens on reads", slug, id)
 		}
 	}

@@ -56,7 +56,7 @@ func TestAnEarlierRunShowsTheReleaseThatRemovedItsKey(t *testing.T) {
 
 func TestAnEarlierRunShowsWhatItsConclusionNames(t *testing.T) {
 	for demo, want := range map[string]string{
-		demolist.Failover:         `Replication was blocked on purpose\. n2 took over.*its own servers[^<]*<code translate="no">lockstep demo failover --brief</code></p></div>`,
+		demolist.Failover:         `Replication was blocked on purpose\. n1 crashed before.*its own servers[^<]*<code translate="no">lockstep demo failover --brief</code></p></div>`,
 		demolist.Fencing.Name():   `Replication was blocked on purpose\.`,
 		demolist.Planned.Name():   `crown-n1.*crown-n2.*after n2 had stopped replicating.*role:master`,
 		demolist.Wait.Name():      `After n1 crashed.*SIGKILL`,
