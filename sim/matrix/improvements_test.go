@@ -66,9 +66,8 @@ func TestWhichColumnsAreAlike(t *testing.T) {
 	}
 	for a := range columns {
 		for b := range columns {
-			want := a == "DB" && b == "DE" // tokens from etcd add nothing to the database's own
-			if alike := slices.Equal(columns[a], columns[b]); a < b && alike != want {
-				t.Errorf("%s and %s have the same outcome in every row: %t, want %t", a, b, alike, want)
+			if a < b && slices.Equal(columns[a], columns[b]) {
+				t.Errorf("%s and %s have the same outcome in every row", a, b)
 			}
 		}
 	}

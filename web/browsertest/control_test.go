@@ -183,7 +183,7 @@ func TestEveryPositionOfEveryControl(t *testing.T) {
 	for i, slug := range testenv.Sample(lessonSlugs(t), 3) {
 		runParallel(t, slug, func(t *testing.T) {
 			b := blankTab(t, smallScreens[0]) // the languages share its cache of runs
-			for _, lang := range testenv.InTurn(phrase.Languages, i) {
+			for _, lang := range testenv.InTurn(phrase.Languages[:], i) {
 				b.navigate(f.address + lang + "/lesson/" + slug)
 				b.waitLessonReady()
 				b.answerPredictions()

@@ -42,7 +42,7 @@ func TestReleased27c134dData(t *testing.T) {
 		for i, row := range releasedTable(t, "routes.tsv")[1:] {
 			status, err := strconv.Atoi(row[1])
 			mustSucceed(t, err)
-			for _, lang := range testenv.InTurn(phrase.Languages, i) {
+			for _, lang := range testenv.InTurn(phrase.Languages[:], i) {
 				path := strings.NewReplacer("{lang}", lang, "{open}", rooms["open"].Code, "{ended}", rooms["ended"].Code).Replace(row[0])
 				s.Expect(t, status, path, rooms["open"].Cookie()+"; "+rooms["ended"].Cookie(), "")
 			}

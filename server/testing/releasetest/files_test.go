@@ -36,7 +36,7 @@ func checkReleasedPages(t *testing.T, s *testServer, release string) {
 	for i, row := range releasedTable(t, release+"/routes.tsv")[1:] {
 		status, err := strconv.Atoi(row[1])
 		mustSucceed(t, err)
-		for _, lang := range testenv.InTurn(phrase.Languages, i) {
+		for _, lang := range testenv.InTurn(phrase.Languages[:], i) {
 			wantContains(t, s.Expect(t, status, strings.ReplaceAll(row[0], "{lang}", lang), "", ""), row[2:]...)
 		}
 	}

@@ -158,7 +158,7 @@ func checkReleasedRoutes(t *testing.T, s *testServer, release string, codes ...s
 		status, err := strconv.Atoi(row[2])
 		mustSucceed(t, err)
 		paths := make(map[string]bool)
-		for _, lang := range testenv.InTurn(phrase.Languages, i) {
+		for _, lang := range testenv.InTurn(phrase.Languages[:], i) {
 			paths[strings.NewReplacer(append([]string{"{lang}", lang}, codes...)...).Replace(row[1])] = true
 		}
 		for path := range paths {
