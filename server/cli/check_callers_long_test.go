@@ -69,7 +69,7 @@ func TestCheckJudgesTheCodeAroundALock(t *testing.T) {
 		"after a helper": {source: caller("await " + pay + ";\nawait db.mail(id);"), want: "After its release: db.mail() on line 12\n"},
 		"a second lock": {
 			source: caller("await " + pay + ";\nawait withLock('mail:' + id, () => db.mail(id));"),
-			want:   "db.pay() on line 11, db.mail() on line 12\n  After its release: withLock() on line 12 (acquires a lock again)\n",
+			want:   "db.pay() on line 11\n  After its release:   withLock() on line 12 (acquires a lock again)\n  Could not be placed: db.mail() on line 12\n",
 		},
 		"the same lock again": {
 			source: caller("await " + pay + ";\nawait withLock('lock:' + id, () => db.mail(id));"),

@@ -81,10 +81,10 @@ func (c *checker) scopeOf(o *Outcome, calls []coverage.LockCall) Scope {
 }
 
 // mergeWork lists each call of some paths once. A call after one lock may be under the next, and is then
-// listed as under the lock, unless one of the paths could not place it.
+// listed as under the lock, unless one of the paths could not place it. Between two keys, the first path decides.
 func mergeWork(paths []*Path) (work []awaitsites.Call) {
 	sameCall := func(a, b awaitsites.Call) bool { return a.Line == b.Line && a.Offset == b.Offset }
-	isUnplaced := func(call awaitsites.Call) bool { return call.Stage == awaitsites.Unplaced }
+	isUnplaced := func(call awaitsites.Call) bool { return call.Stage == awaitsites.Unplaced && !call.OtherKey }
 	for _, p := range paths {
 		work = addMissing(work, filter.All(p.Scope.Work, isUnplaced), sameCall)
 	}

@@ -25,6 +25,7 @@ type status struct {
 	tested   bool // a condition has read the result of the acquisition
 	nested   bool // the lock was asked for while it was held, so a release may be that of either
 	detached bool // the holder does not wait for this code
+	otherKey bool // the last lock that was granted has a key which the trial did not test
 }
 
 // A state stands for all the paths that reach a place with one status. It knows what they agree on, which
@@ -116,6 +117,7 @@ func (f flow) attempted(ofOtherKey bool) (granted, refused flow) {
 		s.status = status{stage: Under, nested: s.stage == Under}
 		if ofOtherKey && !s.nested {
 			s.stage = Unplaced
+			s.otherKey = true
 		}
 	})
 	refused = f.with(func(s *state) {

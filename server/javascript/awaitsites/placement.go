@@ -40,6 +40,7 @@ type visit struct {
 	stages        stages
 	beforeAttempt bool // the walk reached it before it reached any attempt
 	relocks       bool
+	otherKey      bool // as in [status], on some path
 }
 
 // note records that some paths reach a call.
@@ -50,6 +51,7 @@ func (w *walk) note(call sourceCall, awaited bool, f flow) *visit {
 		w.visits[call.CallExpression] = v
 	}
 	v.stages |= stagesOf(f)
+	v.otherKey = v.otherKey || slices.ContainsFunc(f, func(s state) bool { return s.otherKey })
 	v.unawaited = v.unawaited || w.unawaited || !awaited
 	return v
 }
@@ -148,6 +150,7 @@ func (w *walk) placed() (calls []Call) {
 		call := Call{Line: w.line(v), Offset: int(v.LeftParenthesis), Text: w.text(v.CallExpression), Stage: w.stage(v)}
 		call.Unawaited = v.unawaited && !v.relocks
 		call.Relocks = v.relocks
+		call.OtherKey = v.otherKey
 		if call.Stage == Refused && !v.relocks && (!v.stages.has(Under) || w.onlyRefusedMakes(v)) {
 			call.Repeats = w.repeatedLine(v, held)
 		}

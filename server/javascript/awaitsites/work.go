@@ -54,6 +54,7 @@ type Call struct {
 	Stage     Stage  `json:",omitempty"`
 	Unawaited bool   `json:",omitempty"`
 	Relocks   bool   `json:",omitempty"` // it acquires the lock again
+	OtherKey  bool   `json:",omitempty"` // it runs with or after a lock on another key
 
 	// Repeats is the line of the same call under the lock, if this one is [Refused] and both are awaited
 	// or returned. Otherwise it is 0.
