@@ -51,7 +51,7 @@ func testEarlierRuns(t *testing.T, on servers) {
 		log             []string
 		then            func(*testing.T, *Lab)
 	}{
-		demolist.Failover: {on.failover, trace.VerdictBroken, "An item is sold twice.Replication was blocked on purpose. n2 took over",
+		demolist.Failover: {on.failover, trace.VerdictBroken, "An item is sold twice.Replication was blocked on purpose. n1 crashed before",
 			[]string{"A→n1 SET", on.killed("n1"), "n2 GET lock:stock-7 (nil)", "B→n2 SET"}, nil},
 		demolist.Wait.Name(): {on.variant(demolist.Wait), trace.VerdictOK,
 			"nothing is sold.WAIT returned 0 to A, because replication was blocked. After n1 crashed, WAIT returned 0 to B, because n2 had no replica. WAIT is still not safe",

@@ -61,13 +61,13 @@ func TestProcessesStoppedFromOutside(t *testing.T) {
 		"kill -9": {
 			func(t *testing.T, l *Lab) { signal(t, l, "n1", syscall.SIGKILL) }, crashed,
 			[]string{"A→n1 SET lock:stock-7", "NX PX 600000 OK", "signal: killed", "+sdown master", "+odown master", "+switch-master", "B→n2 SET"},
-			trace.VerdictBroken, "n2 took over",
+			trace.VerdictBroken, "n1 crashed before",
 		},
 		"SIGSTOP": {
 			func(t *testing.T, l *Lab) { signal(t, l, "n1", syscall.SIGSTOP) },
 			func(l *Lab) bool { return l.isPaused("n1") && !l.node("n1").Down },
 			[]string{"n1 GET lock:stock-7 no reply", "+switch-master"},
-			trace.VerdictBroken, "n2 took over",
+			trace.VerdictBroken, "n1 crashed before",
 		},
 	})
 }
