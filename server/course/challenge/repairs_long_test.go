@@ -39,7 +39,7 @@ var repairs = map[string]struct {
 	},
 	"let-the-queue-move": {map[string][]string{"max_extensions": {"0", "3", "4", "none"}}, func(s settings) bool { return s.is("max_extensions", "0", "3") }},
 	"sell-once": {nil, func(s settings) bool {
-		return s.guarded() || s.is("wait", playground.WaitOn) && !s.is("guard", "fencing") // no client has a token
+		return s.guarded() || s.is("guard", "conditional-update") || s.is("wait", playground.WaitOn) && !s.is("guard", "fencing") // no client has a token
 	}},
 	"in-time-after-all": {
 		map[string][]string{"ttl": {"30s", "40s"}, "node_timeout": {"5s", "11s", "20s"}},
