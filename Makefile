@@ -5,7 +5,8 @@
 # make install     build and copy it to PREFIX/bin (default /usr/local), under DESTDIR if that is set
 # make release     write archives and npm packages to bin/release (TARGETS="linux/amd64 ...", VERSION, NPM_NAME)
 # make test        run the quick tests of every package
-# make test-all    also run the linters and every slow suite, installing the tools they need (SAMPLE=1 for what CI runs)
+# make test-all    also run the linters and every slow suite, installing the tools they need
+# make test-changed  like test-all, but samples the sweeps and omits slow tests whose inputs are as in the latest release (BASE=COMMIT)
 # make update      rewrite the generated files and the recorded outputs that tests compare with
 # make bench       run every benchmark
 # make clean       remove build output

@@ -6,11 +6,12 @@ WITH_QUICK_TESTS = $(GO) list -find -f '{{if or .TestGoFiles .XTestGoFiles}}{{.I
 # The build tags of the slow suites. Each has a target, such as test-redis. See .ci/README.md.
 SUITES = long redis samples languages browser
 
-# With SAMPLE=1, the slow suites run a fixed sample of their sweeps, in Chromium and on this platform only.
-SAMPLE =
-OTHER_BROWSERS = $(if $(SAMPLE),,other-browsers)
-OTHER_PLATFORMS = $(if $(SAMPLE),,lint-platforms)
-SUITE = GO='$(GO)' TEST_SAMPLE='$(SAMPLE)' .ci/suite
+# The latest release.
+BASE ?= $(shell sed -n 's/^release=//p' .ci/release-tables)
+SINCE =
+OTHER_BROWSERS = $(if $(SINCE),,other-browsers)
+OTHER_PLATFORMS = $(if $(SINCE),,lint-platforms)
+SUITE = GO='$(GO)' .ci/suite -since '$(SINCE)'
 PLAIN_SUITE = GO='$(GO)' .ci/suite -plain
 COMPILE_TESTS = $(GO) list -test -export
 
@@ -43,7 +44,7 @@ COMMA := ,
 test test-all $(SUITES:%=test-%) test-combined test-race lint lint-go lint-platforms update: export GOGC ?= 400
 ANALYZE = GOMEMLIMIT=4GiB
 
-.PHONY: node-version test test-all $(SUITES:%=test-%) test-combined build-tests build-race test-race \
+.PHONY: node-version test test-all test-changed $(SUITES:%=test-%) test-combined build-tests build-race test-race \
 	lint lint-go lint-platforms lint-js format-js lint-java lint-python release-tables tools bench update earlier-runs demo-sessions
 
 node-version:
@@ -57,6 +58,10 @@ test: node-version client
 test-all: node-version
 	@MAKE='$(MAKE)' .ci/make-each client tools+build-tests lint-js+lint-java lint-python+release-tables test \
 		background='build-race lint-go $(OTHER_PLATFORMS)' test-combined test-browser test-race
+
+# The rules are in server/testing/slowtests/rules.go.
+test-changed:
+	@$(MAKE) --no-print-directory test-all SINCE='$(BASE)'
 
 $(SUITES:%=test-%): test-%: client
 	@.ci/tools $* $(if $(filter browser,$*),$(OTHER_BROWSERS))

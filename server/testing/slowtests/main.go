@@ -14,7 +14,9 @@ import (
 )
 
 var (
+	since  = flag.String("since", "", "sample the sweeps, and leave out the tests whose inputs are the same as in this `commit`")
 	except = flag.String("except", "", "leave out the tests of `'TAGS PACKAGE...'`")
+	list   = flag.Bool("list", false, "print the tests instead of running them")
 	plain  = flag.Bool("plain", false, "select nothing, and pass the arguments after the suite's name to go test")
 
 	goCommand = cmp.Or(os.Getenv("GO"), "go")
@@ -40,7 +42,9 @@ func main() {
 		err = run(r, flag.Arg(0), flag.Args()[1:])
 	}
 
-	r.summarize(os.Stderr, flag.Arg(0))
+	if !*list {
+		r.summarize(os.Stderr, flag.Arg(0))
+	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
@@ -55,7 +59,7 @@ func runPlain(r *report, args []string) error {
 	return r.goTest(args...)
 }
 
-// run runs the tests that have one of the comma-separated tags. flags are passed to go test.
+// run runs or lists the tests that have one of the comma-separated tags. flags are passed to go test.
 func run(r *report, tags string, flags []string) error {
 	files, err := findTests(tags, "./...")
 	if err != nil {
@@ -77,7 +81,41 @@ func run(r *report, tags string, flags []string) error {
 		}
 	}
 
-	return runJobs(r, planJobs(files), append([]string{"-tags", tags}, flags...))
+	if *since != "" {
+		files = affectedSince(*since, files)
+		os.Setenv("TEST_BASE", *since) // see Sample in package testenv
+		fmt.Fprintln(os.Stderr, "Sweeps run a fixed sample of their cases. make test-all runs all of them.")
+	}
+
+	jobs := planJobs(files)
+	if *list {
+		for _, j := range jobs {
+			for _, pattern := range j.patterns {
+				fmt.Println(j.folder, pattern)
+			}
+		}
+		return nil
+	}
+	return runJobs(r, jobs, append([]string{"-tags", tags}, flags...))
+}
+
+// affectedSince selects the tests for the changes since a commit, and prints what it leaves out.
+func affectedSince(base string, files []testFile) []testFile {
+	changed, err := changedSince(base)
+	if err != nil {
+		fmt.Fprintf(os.Stderr, "No test is left out, but the sweeps are still sampled. Git cannot compare the checkout with %s: %v\n", base, err)
+		return files
+	}
+	files, leftOut := selectTests(files, changed)
+	for _, tests := range leftOut {
+		fmt.Fprintf(os.Stderr, "Left out: %s, whose inputs are the same as in %s.\n", tests, base)
+	}
+
+	files, unsampled := sampleBrowserTests(files, changed)
+	if unsampled > 0 {
+		fmt.Fprintf(os.Stderr, "Left out: %d browser tests, although their inputs have changed. make test-browser runs them.\n", unsampled)
+	}
+	return files
 }
 
 // output returns what a command prints. An error includes the first line of its stderr.

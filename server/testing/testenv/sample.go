@@ -5,11 +5,11 @@ import (
 	"testing"
 )
 
-// Sampling reports whether this is the smaller set of tests that CI runs. The flag -short
+// baseCommit returns the base of make test-changed, or "" in any other run. The flag -short
 // cannot select the sample, because it also cuts rapid's checks, whose coverage some tests count.
-func Sampling() bool { return os.Getenv("TEST_SAMPLE") != "" }
+func baseCommit() string { return os.Getenv("TEST_BASE") }
 
-// Sample returns the cases of a sweep. In a sample, it returns only one
+// Sample returns the cases of a sweep. In make test-changed, it returns only one
 // in every oneIn of them. The choice is fixed, and moves along from one group to the next, so that
 // it does not follow a pattern in the cases, such as their three languages.
 func Sample[T any](cases []T, oneIn int) (sample []T) {
@@ -23,12 +23,12 @@ func Sample[T any](cases []T, oneIn int) (sample []T) {
 
 // InSample reports whether [Sample] would return the case with the given index.
 func InSample(index, oneIn int) bool {
-	return !Sampling() || index%oneIn == index/oneIn%oneIn
+	return baseCommit() == "" || index%oneIn == index/oneIn%oneIn
 }
 
-// SampleSize returns how many random cases a sweep plays: all of them, or in a sample, one in oneIn.
+// SampleSize returns how many random cases a sweep plays: all of them, or in make test-changed, one in oneIn.
 func SampleSize[N int | uint64](all, oneIn N) N {
-	if Sampling() {
+	if baseCommit() != "" {
 		return (all + oneIn - 1) / oneIn
 	}
 	return all
@@ -37,7 +37,7 @@ func SampleSize[N int | uint64](all, oneIn N) N {
 // InTurn returns the variants of a case, such as its languages. In a sample, the cases take turns, and
 // each gets one variant.
 func InTurn[T any](variants []T, index int) []T {
-	if !Sampling() {
+	if baseCommit() == "" {
 		return variants
 	}
 	return []T{variants[index%len(variants)]}
@@ -46,7 +46,7 @@ func InTurn[T any](variants []T, index int) []T {
 // SkipInSample leaves a test to make test-all.
 func SkipInSample(t testing.TB) {
 	t.Helper()
-	if Sampling() {
+	if baseCommit() != "" {
 		t.Skip("only make test-all runs this test")
 	}
 }

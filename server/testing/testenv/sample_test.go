@@ -4,11 +4,11 @@ import (
 	"testing"
 )
 
-func TestOnlyTheSwitchTakesASample(t *testing.T) {
-	for value, want := range map[string]string{"": "abcdefghij", "1": "aeij"} {
-		t.Setenv("TEST_SAMPLE", value)
+func TestOnlyARunWithABaseTakesASample(t *testing.T) {
+	for base, want := range map[string]string{"": "abcdefghij", "HEAD": "aeij"} {
+		t.Setenv("TEST_BASE", base)
 		if got, size := string(Sample([]byte("abcdefghij"), 3)), SampleSize(10, 3); got != want || size != len(want) {
-			t.Errorf("TEST_SAMPLE=%q: got %s and the size %d, want %s", value, got, size, want)
+			t.Errorf("since %q: got %s and the size %d, want %s", base, got, size, want)
 		}
 		table, got := NewTable(t, Others, "a").Sampled(3), "a"
 		for _, name := range "abcdefghij" {
@@ -17,7 +17,7 @@ func TestOnlyTheSwitchTakesASample(t *testing.T) {
 			}
 		}
 		if got != want {
-			t.Errorf("TEST_SAMPLE=%q: the table ran %s, want %s", value, got, want)
+			t.Errorf("since %q: the table ran %s, want %s", base, got, want)
 		}
 	}
 }

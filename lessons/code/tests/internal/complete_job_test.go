@@ -12,7 +12,6 @@ import (
 
 	"lockstep/server/live/realredis"
 	"lockstep/server/live/realredis/realtest"
-	"lockstep/server/testing/testenv"
 )
 
 const (
@@ -24,11 +23,8 @@ const (
 func TestCompleteJob(t *testing.T) {
 	t.Parallel()
 	pg, healthy := startPostgres(t), startSentinelGroup(t)
-	programs := []jobProgram{buildJob(t, jobJS)}
-	if !testenv.Sampling() {
-		java := archiveClasses(buildJob(t, jobJava).newRun(t, pg, healthy.primary.Addr(), healthy.env()))
-		programs = append(programs, buildJob(t, jobGo), java)
-	}
+	java := archiveClasses(buildJob(t, jobJava).newRun(t, pg, healthy.primary.Addr(), healthy.env()))
+	programs := []jobProgram{buildJob(t, jobGo), buildJob(t, jobJS), java}
 	var running sync.WaitGroup
 	defer running.Wait()
 

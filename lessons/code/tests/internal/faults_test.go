@@ -12,15 +12,10 @@ import (
 	"sync"
 	"testing"
 	"time"
-
-	"lockstep/server/testing/testenv"
 )
 
 // attempts is how often a trial may time out, because a busy machine can exceed a sample's timeouts.
 const attempts = 3
-
-// sampledLesson has a sample in each language. CI runs those, and the controls.
-const sampledLesson = "releasing-safely"
 
 // slots limits how many of something run at once.
 type slots chan struct{}
@@ -55,9 +50,6 @@ func TestFaults(t *testing.T) {
 			defer running.Wait()
 			rigs := newSlots(4)
 			for _, s := range samples {
-				if testenv.Sampling() && path.Dir(s.file) != sampledLesson {
-					continue
-				}
 				goRun(&running, t, s.name, func(t *testing.T) {
 					command := launch(t, s)
 					var checking sync.WaitGroup

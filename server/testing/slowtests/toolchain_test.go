@@ -1,4 +1,4 @@
-package repotest
+package main
 
 import (
 	"go/version"
