@@ -54,7 +54,7 @@ func TestStepperJourney(t *testing.T) {
 	}{{9, "pays twice"}, {11, "token 1 < highest 2"}, {5, "only 2 of 5 nodes"}} {
 		g.press(kb.End)
 		g.follow(".next-run")
-		g.waitShown(".step-caption", "in your database")
+		g.waitShown(".step-caption", "an unpaid invoice")
 		step(run.presses)
 		g.waitShown(".step-caption, #code-pane samp", run.harm)
 	}
@@ -63,7 +63,7 @@ func TestStepperJourney(t *testing.T) {
 	g.waitShown(".step-caption", "got fencing token 1")
 	g.wait(fmt.Sprintf("document.activeElement.matches(%q)", stepButton))
 	g.clickOn(".series [data-do=start-over]")
-	g.waitShown(".step-caption", "in your database")
+	g.waitShown(".step-caption", "an unpaid invoice")
 }
 
 func TestStepperInTheShopKeepsItsPlace(t *testing.T) {
@@ -128,7 +128,7 @@ func TestStepperKeepsTheFocusOnItsTabs(t *testing.T) {
 	t.Parallel()
 	g := waitStage(open(t, serve(t).address+"en/play/redlock-steps", stepperLaptop))
 	g.waitNavigation(func() { g.enterOn(`.series [href$="fencing"]`) })
-	g.waitShown(".step-caption", "in your database")
+	g.waitShown(".step-caption", "an unpaid invoice")
 	g.wait(`document.activeElement.textContent === "Fencing"`)
 
 	g.press(kb.ArrowRight)
